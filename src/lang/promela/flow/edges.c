@@ -35,9 +35,11 @@ static bool is_else(const struct flow_node *node) {
  * first n, which Spin does only for a bare else among the options (move_else() in build.c). */
 static void postpone_else(struct flow *f, struct flow_edge *edge, uint32_t from, uint32_t n) {
   const struct flow_edge e = edge[from];
-  if (from + 1 == n || !promela_departs(f->model, f->diag, e.origin->stmt->span,
-                                        "this else waits until no other option is executable; "
-                                        "Spin overlooks some of them"))
+  if (from + 1 == n)
+    return;
+  if (!promela_record_departure(f->model, f->diag, e.origin->stmt->span,
+                                "this else waits until no other option is executable; "
+                                "Spin overlooks some of them"))
     return;
   memmove(&edge[from], &edge[from + 1], (n - from - 1) * sizeof e);
   edge[n - 1] = e;

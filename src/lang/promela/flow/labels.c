@@ -30,8 +30,9 @@ bool flow_is_at(const struct flow *f, const struct flow_node *location,
   const struct flow_node *node = flow_labelled(f, label);
   if (node == NULL || !begins_with(location, node))
     return false;
-  return location == node || !node->is_loop ||
-         promela_departs(f->model, f->diag, location->stmt->span, loop_remark);
+  if (location == node || !node->is_loop)
+    return true;
+  return promela_record_departure(f->model, f->diag, location->stmt->span, loop_remark);
 }
 
 void flow_note_entry_label(const struct flow *f, const struct promela_label *label) {
@@ -52,8 +53,9 @@ void flow_note_entry_label(const struct flow *f, const struct promela_label *lab
 
 /* Spin drops a step `false`, and its labels with it. */
 static bool is_dropped(const struct flow *f, const struct flow_node *step) {
-  return f->model->as_spin && step->spin_flags != 0 && flow_is_constant(step, 0) &&
-         promela_revised_by(f->model, IR_REVISION_4);
+  const bool loses_labels =
+      f->model->as_spin && step->spin_flags != 0 && flow_is_constant(step, 0);
+  return promela_record_revision(f->model, IR_REVISION_4, loses_labels);
 }
 
 /* Passes the flags of a choice's first steps on to their targets. */
@@ -199,8 +201,8 @@ static bool follows_spin(const struct flow *f) {
     if (at->flags == at->spin_flags || at->dstep != NULL)
       continue;
     if ((at->flags & ~at->spin_flags) != 0 && !is_refused)
-      (void)promela_departs(f->model, f->diag, at->stmt->span, loop_remark);
-    follows = !promela_revised(f->model);
+      (void)promela_record_departure(f->model, f->diag, at->stmt->span, loop_remark);
+    follows = !promela_record_revision(f->model, IR_REVISION_3, true);
   }
   return follows;
 }
@@ -214,10 +216,11 @@ void flow_mark_labels(struct flow *f) {
   const bool is_as_spin = follows_spin(f);
   for (uint32_t i = 0; i < f->nodes.n && is_as_spin; i++)
     f->nodes.at[i]->flags = f->nodes.at[i]->spin_flags;
-  for (uint32_t i = 0; i < f->n_locations; i++)
-    if (accepts[i] && !(f->location[i]->flags & IR_ACCEPTING) &&
-        promela_revised_by(f->model, IR_REVISION_4))
+  for (uint32_t i = 0; i < f->n_locations; i++) {
+    const bool lacks_flag = accepts[i] && !(f->location[i]->flags & IR_ACCEPTING);
+    if (promela_record_revision(f->model, IR_REVISION_4, lacks_flag))
       f->location[i]->flags |= IR_ACCEPTING;
+  }
   for (uint32_t i = 0; i < f->labels.n; i++) {
     const struct flow_label *l = &f->labels.at[i];
     if (!promela_is_special(l->label))

@@ -64,12 +64,14 @@ static bool is_system_header(struct promela_lower *l, const char *name) {
          search(l, name) == NULL;
 }
 
-/* Before revision 3, only a quoted name counted. promela_revised() records that the revision
- * affects this model, so it is called last. */
+/* Before revision 3, only a quoted name counted. */
 bool embedded_includes_own_file(struct promela_lower *l, const struct embedded_word *w) {
+  if (!embedded_is_include(w))
+    return false;
   if (*w->next == '"')
     return true;
-  return !is_system_header(l, file_name(l, w)) && promela_revised(l->model);
+  const bool may_be_own = !is_system_header(l, file_name(l, w));
+  return promela_record_revision(l->model, IR_REVISION_3, may_be_own);
 }
 
 /* ---- reading ---- */

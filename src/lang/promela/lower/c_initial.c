@@ -81,7 +81,8 @@ static bool sets_hidden_global(struct promela_lower *l) {
 void embedded_initialise(struct promela_lower *l) {
   const struct ir_embedded *c = l->ir.embedded;
   const bool is_literal = are_literal(l);
-  if (!is_literal && !promela_revised(l->model))
+  const bool is_revised = promela_record_revision(l->model, IR_REVISION_3, !is_literal);
+  if (!is_literal && !is_revised)
     return;
   const bool shares_globals = !is_literal || sets_hidden_global(l);
   for (uint32_t i = 0; shares_globals && i < c->views.n; i++) {

@@ -147,7 +147,7 @@ static const char *add_declarators(struct promela_lower *l, const struct promela
                                    struct ir_process *process) {
   for (const char *at = part->text[0]; at != NULL;) {
     const char *end = declarator_end(at);
-    const bool is_last = !has_word(end) || !promela_revised(l->model);
+    const bool is_last = !promela_record_revision(l->model, IR_REVISION_3, has_word(end));
     const char *name = embedded_declared_name(
         l->arena, is_last ? at : arena_text(l->arena, at, (size_t)(end - at)));
     add_member(l, name, arena_printf(l->arena, "%s.%s", base_of(l, process), name), part->span,

@@ -81,6 +81,14 @@ bool embedded_next_word(struct embedded_word *w) {
   return false;
 }
 
+bool embedded_member_after(const struct embedded_word *w, const char *link,
+                           struct embedded_word *member) {
+  if (strncmp(w->next, link, strlen(link)) != 0)
+    return false;
+  *member = (struct embedded_word){.at = w->next + strlen(link)};
+  return embedded_next_word(member);
+}
+
 bool embedded_is_word(const struct embedded_word *w, const char *name) {
   return strlen(name) == w->length && memcmp(w->at, name, w->length) == 0;
 }

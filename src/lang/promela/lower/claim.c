@@ -115,7 +115,9 @@ static void after_step(struct claim_builder *c, const struct flow_node *origin,
   const bool keeps =
       to->dstep != NULL || ((dstep != NULL ? dstep : origin)->status & FLOW_ATOMIC) != 0;
   const bool is_error = r->fault != 0 || (to->dstep == NULL && (to->flags & IR_VALID_END));
-  if (!keeps || to->kind == FLOW_END || (is_error && lower_revised(c->l, IR_REVISION_2))) {
+  const bool continues = keeps && to->kind != FLOW_END;
+  const bool stops_at_error = lower_record_revision(c->l, IR_REVISION_2, continues && is_error);
+  if (!continues || stops_at_error) {
     push_edges(c, r, to->location);
   } else if (c->is_stepwise) {
     push_edges(c, r, c->frame->flow.n_locations + to->location);
@@ -274,13 +276,14 @@ static bool has_turn(struct claim_builder *c, const struct flow_node *node, uint
                      struct claim_cube *cube) {
   const struct flow_edges *list = &node->edges;
   const struct flow_node *origin = list->at[i].origin;
-  if (is_else(origin))
-    return earlier_blocked(c, list,
-                           i + 1 == list->n || lower_revised(c->l, IR_REVISION_2) ? i : list->n,
-                           false, cube);
-  const bool begins_with_else = origin->kind == FLOW_DSTEP &&
-                                is_else(flow_start(origin->parts.at[0])) &&
-                                lower_revised(c->l, IR_REVISION_2);
+  if (is_else(origin)) {
+    const bool is_last = i + 1 == list->n;
+    const bool is_revised = lower_record_revision(c->l, IR_REVISION_2, !is_last);
+    return earlier_blocked(c, list, is_last || is_revised ? i : list->n, false, cube);
+  }
+  const bool begins_with_else = lower_record_revision(
+      c->l, IR_REVISION_2,
+      origin->kind == FLOW_DSTEP && is_else(flow_start(origin->parts.at[0])));
   return earlier_blocked(c, list, i, node->dstep == NULL && !begins_with_else, cube);
 }
 
@@ -315,7 +318,7 @@ static void go_on(struct claim_builder *c, const struct flow_node *node,
   for (uint32_t i = 0; node->dstep != NULL && i < node->edges.n; i++)
     if (!conjoin_blocked(c, node->edges.at[i].origin, &stuck.cube))
       return;
-  if (node->dstep == NULL || !lower_revised(c->l, IR_REVISION_2))
+  if (!lower_record_revision(c->l, IR_REVISION_2, node->dstep != NULL))
     return;
   stuck.fault = fault_of(c, node->stmt);
   push_edges(c, &stuck, node->location);

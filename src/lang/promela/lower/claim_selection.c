@@ -11,9 +11,8 @@
  *
  * Spin numbers only the unnamed formulas: ltl_0, ltl_1 and so on, and so does Cairn. Older
  * trails and checkpoints are read under revision 0 of Cairn's Promela rules
- * (docs/internals/formats.md), which names a formula by its position among all formulas;
- * lower_revised() is false then. Otherwise that name is an alias, which selects the formula
- * too, unless another claim has it.
+ * (docs/internals/formats.md), which names a formula by its position among all formulas.
+ * Otherwise that name is an alias, which selects the formula too, unless another claim has it.
  */
 
 /* Whether a never claim or an explicitly named formula has this name. */
@@ -42,8 +41,8 @@ static void lower_name_formulas(struct promela_lower *l) {
     do
       name = arena_printf(l->arena, "ltl_%u", next++);
     while (is_declared(m, name));
-    if (strcmp(name, f->name) != 0 && !l->ir.legacy.keeps_formula_numbers &&
-        lower_revised(l, IR_REVISION_1)) {
+    const bool differs = strcmp(name, f->name) != 0 && !l->ir.legacy.keeps_formula_numbers;
+    if (lower_record_revision(l, IR_REVISION_1, differs)) {
       f->alias = is_declared(m, f->name) ? NULL : f->name;
       f->name = name;
     }

@@ -166,8 +166,9 @@ void lower_note_c_hidden(struct promela_lower *l) {
     if (v->visibility != PROMELA_HIDDEN || embedded_is_keyword(v->name))
       continue;
     const struct embedded_name *name = embedded_name(l, v->name);
-    if ((name->is_free || name->is_declared || name->is_own || l->has_unread_c) &&
-        promela_revised(l->model))
+    const bool may_be_named =
+        name->is_free || name->is_declared || name->is_own || l->has_unread_c;
+    if (promela_record_revision(l->model, IR_REVISION_3, may_be_named))
       l->is_in_c[i] = l->assigned[i] = l->used[i] = true;
   }
 }
@@ -269,7 +270,7 @@ struct ir_fragment *lower_fragment(struct promela_lower *l, const char *text,
                                    .is_expression = is_expression,
                                    .process = l->process};
   c->calls_at_start |= l->created != NULL && (may_call(l, text) || may_call(l, precondition));
-  if (l->created != NULL && promela_revised(l->model))
+  if (promela_record_revision(l->model, IR_REVISION_3, l->created != NULL))
     fragment->process = l->created;
   *ARENA_PUSH(l->arena, &c->fragments) = fragment;
   return fragment;

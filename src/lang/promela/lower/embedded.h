@@ -19,6 +19,10 @@ struct embedded_word {
   bool after_ampersand; /* a single & precedes it, apart from opening parentheses */
 };
 bool embedded_next_word(struct embedded_word *); /* false at the end of the text */
+/* Finds the name of the member that follows the word and `link` ("." or "->"). False if there
+ * is none. */
+bool embedded_member_after(const struct embedded_word *, const char *link,
+                           struct embedded_word *member);
 bool embedded_is_word(const struct embedded_word *, const char *name);
 /* `names` are separated by single spaces. */
 bool embedded_is_among(const struct embedded_word *, const char *names);
@@ -79,25 +83,48 @@ void embedded_note_names(struct promela_lower *, const char *text, bool is_globa
 
 /* Whether the word begins a directive that includes a file. */
 bool embedded_is_include(const struct embedded_word *);
-/* Whether that may be a file of the user, and not a header of the system. */
+/* Whether it does, and that may be a file of the user and not a header of the system. Records
+ * revision 3 if the answer depends on it. */
 bool embedded_includes_own_file(struct promela_lower *, const struct embedded_word *);
 /* Calls `note` with the text of each file of the user that the text includes, recursively and
  * once for the model. Sets `has_unread_c` if there may be others. */
 void embedded_read_headers(struct promela_lower *, const char *text, bool is_global,
                            void (*note)(struct promela_lower *, const char *, bool is_global));
 
-/* ---- c_uses.c ---- */
-
-/* Marks the globals that the text mentions as used and assigned. */
-void embedded_note_globals(struct promela_lower *, const char *text);
+/* ---- c_frames.c ---- */
 
 /* The NAME in PNAME, by which C text refers to a proctype's locals. */
 const char *embedded_frame_name(const struct lower_frame *);
-
+/* Whether the word is that PNAME. False for a claim or trace, which is no process. */
+bool embedded_names_frame(const struct embedded_word *, const struct lower_frame *);
+/* If the word is Pn, the type of the locals of proctype n, their frame; otherwise NULL. */
+const struct lower_frame *embedded_frame_of_type(const struct promela_lower *,
+                                                 const struct embedded_word *);
+/* Whether ->_pid follows the word. */
+bool embedded_selects_pid(const struct embedded_word *);
 /* Prepares text outside processes for any process to run it: Pname->_pid gives that of the
  * running process, and other members of `_this` are checked like those of Pname. */
 const char *embedded_for_any_process(struct promela_lower *, const char *text);
 
+/* ---- c_mentions.c ---- */
+
+struct embedded_visitor {
+  /* `member` names a local of `owner`, or a global if that is NULL. If `member` is NULL, the
+   * text may access all of these locals or globals. */
+  void (*visit)(void *context, const struct ir_process *owner,
+                const struct embedded_word *member);
+  void *context;
+  const struct ir_fragment *fragment; /* whose text it is; NULL: any process may run it */
+};
+/* Calls the visitor for each mention of the model's variables in the text. Reports an error if
+ * a fragment casts `_this` to the type of another process. */
+void embedded_visit_mentions(struct promela_lower *, const char *text,
+                             const struct embedded_visitor *);
+
+/* ---- c_uses.c ---- */
+
+/* Marks the globals that the text mentions as used and assigned. */
+void embedded_note_globals(struct promela_lower *, const char *text);
 /* Sets `always_copied` for the views that C text outside processes mentions. */
 void embedded_mark_global_uses(struct promela_lower *);
 

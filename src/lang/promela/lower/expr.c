@@ -141,10 +141,12 @@ static struct lower_path find_path(struct promela_lower *l, const struct promela
 
 /* A variable that is assigned gets the number of its channel only at run time. */
 static int32_t initial_value(struct promela_lower *l, const struct ir_variable *v, uint32_t i) {
-  for (uint32_t k = 0; !v->is_const && k < l->channels.n; k++)
-    if (l->channels.at[k]->handle == v && l->channels.at[k]->handle_element == i &&
-        lower_revised(l, IR_REVISION_2))
+  for (uint32_t k = 0; !v->is_const && k < l->channels.n; k++) {
+    const bool is_handle =
+        l->channels.at[k]->handle == v && l->channels.at[k]->handle_element == i;
+    if (lower_record_revision(l, IR_REVISION_2, is_handle))
       return (int32_t)k + 1;
+  }
   return v->initial[i];
 }
 
@@ -347,10 +349,11 @@ static void add_location(struct promela_lower *l, const struct promela_expr *e,
   const struct lower_frame *frame = &l->frame[e->proctype->index];
   *ARENA_PUSH(l->arena, any) = at_location(l, e, from->location);
   for (uint32_t k = 0; is_within_step(l, frame->process) && k < from->edges.n; k++)
-    for (uint32_t i = 0; i < frame->flow.n_locations; i++)
-      if (frame->flow.location[i]->dstep == from->edges.at[k].origin &&
-          lower_revised(l, IR_REVISION_2))
+    for (uint32_t i = 0; i < frame->flow.n_locations; i++) {
+      const bool is_inner = frame->flow.location[i]->dstep == from->edges.at[k].origin;
+      if (lower_record_revision(l, IR_REVISION_2, is_inner))
         *ARENA_PUSH(l->arena, any) = at_location(l, e, i);
+    }
 }
 
 /* Whether P@label means this label, which has its name. It means each of the proctype's own
@@ -363,7 +366,8 @@ static bool means_label(struct promela_lower *l, const struct promela_expr *e,
   if (is_alike)
     promela_remark(l->model, l->diag, e->span,
                    "this label has several places; Spin and --spin take only the first", NULL);
-  return (is_alike && !l->model->as_spin) || !promela_revised(l->model);
+  const bool is_excluded = !is_alike || l->model->as_spin;
+  return !promela_record_revision(l->model, IR_REVISION_3, is_excluded);
 }
 
 static struct ir_expr *remote_label(struct promela_lower *l, const struct promela_expr *e) {
@@ -388,7 +392,7 @@ static struct ir_expr *remote_label(struct promela_lower *l, const struct promel
   lower_warn_of_dead_label(l, e);
   struct ir_expr *never = lower_constant(l, 0, e->span);
   struct ir_expr *number = e->a == NULL ? never : lower_expr(l, e->a);
-  return ir_may_fail(number) && lower_revised(l, IR_REVISION_2)
+  return lower_record_revision(l, IR_REVISION_2, ir_may_fail(number))
              ? lower_binary(l, IR_AND, number, never)
              : never;
 }
@@ -535,12 +539,14 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
 static struct ir_expr *revise(struct promela_lower *l, const struct promela_expr *e,
                               struct ir_expr *x) {
   const bool is_label = e->kind == PROMELA_REMOTE_LABEL;
-  if ((is_label || x->kind == IR_PC_VALUE || x->kind == IR_ENABLED) &&
+  const bool sees_step =
+      (is_label || x->kind == IR_PC_VALUE || x->kind == IR_ENABLED) &&
       (l->in_effect || l->created != NULL) &&
-      is_within_step(l, is_label ? l->frame[e->proctype->index].process : NULL))
-    lower_revised(l, IR_REVISION_2);
-  if (x->kind == IR_PRIORITY && l->created != NULL && !lower_revised(l, IR_REVISION_2) &&
-      (x->a == NULL || x->a->kind == IR_SELF))
+      is_within_step(l, is_label ? l->frame[e->proctype->index].process : NULL);
+  lower_record_revision(l, IR_REVISION_2, sees_step);
+  const bool is_initial_priority = x->kind == IR_PRIORITY && l->created != NULL;
+  const bool is_revised = lower_record_revision(l, IR_REVISION_2, is_initial_priority);
+  if (is_initial_priority && !is_revised && (x->a == NULL || x->a->kind == IR_SELF))
     return lower_constant(l, 1, e->span);
   return x;
 }

@@ -61,8 +61,9 @@ struct ir_expr *lower_binary(struct promela_lower *l, enum ir_expr_kind kind, st
 }
 
 void lower_use(struct promela_lower *l, struct ir_expr *channel, unsigned use) {
-  if (ir_may_fail(channel) && ir_range(channel).low == ir_range(channel).high)
-    lower_revised(l, IR_REVISION_2); /* see ir_fixed_channel() */
+  const bool was_fixed =
+      ir_may_fail(channel) && ir_range(channel).low == ir_range(channel).high;
+  lower_record_revision(l, IR_REVISION_2, was_fixed); /* see ir_fixed_channel() */
   if (l->process == NULL || l->ir.exclusives.claim.n == 0)
     return;
   *ARENA_PUSH(l->arena, &l->ir.exclusives.use) =

@@ -40,7 +40,8 @@ static void make_frames(struct promela_lower *l) {
     frame->process = ARENA_NEW(l->arena, struct ir_process);
     frame->process->name = p->name;
     frame->process->span = p->span;
-    frame->process->is_deterministic = p->deterministic && lower_revised(l, IR_REVISION_1);
+    frame->process->is_deterministic =
+        lower_record_revision(l, IR_REVISION_1, p->deterministic);
     frame->process->index = l->ir.n_processes;
     l->ir.process[l->ir.n_processes++] = frame->process;
   }

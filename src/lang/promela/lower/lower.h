@@ -85,8 +85,11 @@ struct promela_lower {
   struct ir_variable *claim_count; /* see lower_claim_count(); NULL: not needed so far */
 };
 
-/* Called where a revision may change the meaning of this model. Returns whether it applies. */
-static inline bool lower_revised(struct promela_lower *l, enum ir_revision revision) {
+/* As promela_record_revision() (parse/remark.h), but records the revision in the IR. */
+static inline bool lower_record_revision(struct promela_lower *l, enum ir_revision revision,
+                                         bool affects) {
+  if (!affects)
+    return false;
   l->ir.revised |= revision;
   return !(l->ir.legacy.unrevised & revision);
 }

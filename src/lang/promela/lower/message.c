@@ -43,10 +43,8 @@ struct ir_expr *lower_is_rendezvous(struct promela_lower *l, struct ir_expr *a) 
 struct ir_expr *lower_sends_rendezvous(struct promela_lower *l, const struct ir_edge *edge) {
   const struct ir_operation *o = edge->operation;
   struct ir_expr *is = o != NULL && o->is_send ? lower_is_rendezvous(l, o->channel) : NULL;
-  return is == NULL || (is->kind == IR_CONST && is->value == 0) ||
-                 !lower_revised(l, IR_REVISION_2)
-             ? NULL
-             : is;
+  const bool may_be_rendezvous = is != NULL && (is->kind != IR_CONST || is->value != 0);
+  return lower_record_revision(l, IR_REVISION_2, may_be_rendezvous) ? is : NULL;
 }
 
 /* A send that may lose its message (ir.lossy) never blocks. */

@@ -78,7 +78,8 @@ static bool is_always_alive(const struct promela_lower *l, const struct promela_
 /* The result is (alive -> value : 0). value->a is the pid. */
 struct ir_expr *lower_zero_unless_alive(struct promela_lower *l, const struct promela_expr *e,
                                         struct ir_expr *value) {
-  if (is_always_alive(l, e->proctype, value->a) || !lower_revised(l, IR_REVISION_1))
+  const bool may_be_absent = !is_always_alive(l, e->proctype, value->a);
+  if (!lower_record_revision(l, IR_REVISION_1, may_be_absent))
     return value;
   promela_remark(l->model, l->diag, e->span,
                  "in a formula or claim, this reads 0 while the process is not alive", NULL);
@@ -118,7 +119,7 @@ struct ir_variable *lower_claim_count(struct promela_lower *l, struct span span)
         l->model, l->diag, span,
         "_nr_pr does not count the claim; Spin counts a never claim or formula as a process",
         "--spin counts it");
-  else if (l->claim_count == NULL && lower_revised(l, IR_REVISION_1))
+  else if (lower_record_revision(l, IR_REVISION_1, l->claim_count == NULL))
     add_claim_count(l, span);
   return l->claim_count;
 }

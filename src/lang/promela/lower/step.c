@@ -201,8 +201,8 @@ static void guard_peek(struct promela_lower *l, struct ir_edge *edge) {
   const struct ir_expr *is = o->keep ? lower_is_rendezvous(l, o->channel) : NULL;
   if (is == NULL || (is->kind == IR_CONST && is->value == 0))
     return;
-  if (ir_fixed_channel(&l->ir, o->channel) != 0)
-    lower_revised(l, IR_REVISION_2); /* see ir_awaits_offer() */
+  const bool is_fixed = ir_fixed_channel(&l->ir, o->channel) != 0;
+  lower_record_revision(l, IR_REVISION_2, is_fixed); /* see ir_awaits_offer() */
   edge->guard = lower_new(l, IR_POLL, o->span);
   edge->guard->operation = o;
 }

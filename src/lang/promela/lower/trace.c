@@ -53,10 +53,12 @@ static void add_received(struct trace_builder *t, const struct promela_stmt *stm
 /* Whether a field of a send is compared. Spin compares only a single number or name. */
 static bool is_sent_constant(struct trace_builder *t, const struct promela_expr *e,
                              const struct ir_expr *value) {
-  return e->kind == PROMELA_CONST ||
-         (ir_is_operator(promela_operator(e)) && value->kind == IR_CONST &&
-          promela_departs(t->l->model, t->l->diag, e->span,
-                          "the trace compares this value; in Spin it matches any"));
+  if (e->kind == PROMELA_CONST)
+    return true;
+  if (!ir_is_operator(promela_operator(e)) || value->kind != IR_CONST)
+    return false;
+  return promela_record_departure(t->l->model, t->l->diag, e->span,
+                                  "the trace compares this value; in Spin it matches any");
 }
 
 /* Appends the constants of a send, and NULL for each other field. */
@@ -149,7 +151,8 @@ static void add_edge(struct trace_builder *t, const struct flow_node *from,
   else if (origin->kind == FLOW_DSTEP ||
            (origin->kind == FLOW_STEP && origin->stmt->kind != PROMELA_EXPR))
     t->why = "it has a step that is no message";
-  else if (origin->kind != FLOW_STEP && !is_option && promela_revised(t->l->model))
+  else if (promela_record_revision(t->l->model, IR_REVISION_3,
+                                   origin->kind != FLOW_STEP && !is_option))
     t->why =
         "a jump at the start of a block, or the end of an atomic sequence, is a step in it";
   else if (promela_is_new_remark(t->l->model, origin->stmt->span, "any"))
@@ -198,7 +201,7 @@ static const struct span *find_unfinished(struct promela_lower *l, const struct 
                            : "a run must not stop in the middle of a trace; pan -q allows that",
                    "--spin does the same as Spin");
   const bool applies = l->model->as_spin ? in_spin : !negated;
-  return any && applies && promela_revised(l->model) ? span : NULL;
+  return promela_record_revision(l->model, IR_REVISION_3, any && applies) ? span : NULL;
 }
 
 /* Builds the trace automaton. Returns why it cannot be run ("" if an error has been reported),

@@ -178,8 +178,9 @@ static struct ir_variable *new_variable(struct promela_lower *l, struct owner *o
   x->type = type_of(l, &v->type);
   x->is_internal = o->process != NULL && strcmp(v->name, "for") == 0;
   /* The counter of a loop over a channel variable, which may denote any channel. */
-  if (x->type == &byte_type && l->model->has_long_channel && strcmp(v->name, "for") == 0 &&
-      lower_revised(l, IR_REVISION_2))
+  const bool may_overflow =
+      x->type == &byte_type && l->model->has_long_channel && strcmp(v->name, "for") == 0;
+  if (lower_record_revision(l, IR_REVISION_2, may_overflow))
     x->type = &int_type;
   x->owner = o->process;
   x->is_hidden = o->is_hidden;
@@ -308,8 +309,10 @@ static void mark_starting(struct promela_lower *l, const struct promela_proctype
   }
   for (uint32_t i = 0; i < p->variables.n; i++) {
     const struct promela_variable *v = p->variables.at[i];
-    starts[i] = starts[i] || v->type.base == PROMELA_STRUCT ||
-                (v->is_array && v->initial != NULL && !lower_revised(l, IR_REVISION_2));
+    starts[i] |= v->type.base == PROMELA_STRUCT;
+    const bool is_late_array = !starts[i] && v->is_array && v->initial != NULL;
+    const bool is_revised = lower_record_revision(l, IR_REVISION_2, is_late_array);
+    starts[i] |= is_late_array && !is_revised;
   }
 }
 
@@ -409,9 +412,10 @@ const char *lower_claim_variables(struct promela_lower *l, struct lower_frame *f
   for (uint32_t i = 0; i < p->variables.n && why == NULL; i++) {
     const char *name = arena_printf(l->arena, "%s.%s", p->name, p->variables.at[i]->name);
     const struct promela_variable *v = p->variables.at[i];
-    const bool has_channel =
-        v->type.base == PROMELA_CHAN ||
-        (has_channel_field(v->type.structure) && promela_revised(l->model));
+    const bool is_channel = v->type.base == PROMELA_CHAN;
+    const bool contains_channel = promela_record_revision(
+        l->model, IR_REVISION_3, !is_channel && has_channel_field(v->type.structure));
+    const bool has_channel = is_channel || contains_channel;
     why = has_channel   ? "it has a channel of its own"
           : at_start[i] ? check_claim_initial(l, v)
                         : NULL;

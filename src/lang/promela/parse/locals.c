@@ -15,9 +15,12 @@ struct promela_variable *promela_local_named(struct promela_model *model,
   struct promela_variable *best = NULL;
   for (uint32_t i = 0; i < p->variables.n; i++) {
     struct promela_variable *v = p->variables.at[i];
-    if (strcmp(v->name, name) == 0 &&
-        (best == NULL ||
-         (distance(v) < distance(best) && (model == NULL || promela_revised(model)))))
+    if (strcmp(v->name, name) != 0)
+      continue;
+    bool is_nearer = best != NULL && distance(v) < distance(best);
+    if (model != NULL)
+      is_nearer = promela_record_revision(model, IR_REVISION_3, is_nearer);
+    if (best == NULL || is_nearer)
       best = v;
   }
   return best;

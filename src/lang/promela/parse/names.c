@@ -298,7 +298,8 @@ static struct promela_variable *visible_variable(struct promela_parser *p,
                                            name->text, owner->name),
                               (struct promela_namesakes){.meant = b->variable->span,
                                                          .other = b->shadowed->variable->span});
-  return (b == name->binding || promela_revised(p->model) ? b : name->binding)->variable;
+  const bool is_revised = promela_record_revision(p->model, IR_REVISION_3, b != name->binding);
+  return (is_revised ? b : name->binding)->variable;
 }
 
 /* The current proctype's only local of this name, or NULL. Under its old rules, Spin refuses a

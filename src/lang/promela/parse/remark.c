@@ -1,8 +1,6 @@
 /* remark.c - reports each remark once. See remark.h. */
 #include "lang/promela/parse/remark.h"
 
-#include "ir/ir.h"
-
 #include <string.h>
 
 bool promela_is_new_remark(struct promela_model *model, struct span span, const char *text) {
@@ -27,19 +25,18 @@ void promela_remark(struct promela_model *model, struct diag *diag, struct span 
     diag_hint(diag, "--warn no-spin turns off the notes on where Spin differs");
 }
 
-bool promela_revised_by(struct promela_model *model, unsigned revision) {
+bool promela_record_revision(struct promela_model *model, enum ir_revision revision,
+                             bool affects) {
+  if (!affects)
+    return false;
   model->revised |= revision;
   return !(model->unrevised & revision);
 }
 
-bool promela_revised(struct promela_model *model) {
-  return promela_revised_by(model, IR_REVISION_3);
-}
-
-bool promela_departs(struct promela_model *model, struct diag *diag, struct span span,
-                     const char *text) {
+bool promela_record_departure(struct promela_model *model, struct diag *diag, struct span span,
+                              const char *text) {
   if (model->as_spin)
     return false;
   promela_remark(model, diag, span, text, "--spin does the same as Spin");
-  return promela_revised(model);
+  return promela_record_revision(model, IR_REVISION_3, true);
 }

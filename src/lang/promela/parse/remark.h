@@ -8,6 +8,7 @@
 #define CAIRN_LANG_PROMELA_PARSE_REMARK_H
 
 #include "base/diag.h"
+#include "ir/legacy.h"
 #include "lang/promela/parse/ast.h"
 
 /* Reports a remark. `text` must live as long as the model; `hint` may be NULL. */
@@ -18,12 +19,15 @@ void promela_remark(struct promela_model *, struct diag *, struct span, const ch
  * repeated for each call. */
 bool promela_is_new_remark(struct promela_model *, struct span, const char *text);
 
-/* Called where a revision (enum ir_revision) changes the meaning of this model. Returns whether
- * it applies. */
-bool promela_revised_by(struct promela_model *, unsigned revision);
-/* The same for IR_REVISION_3. */
-bool promela_revised(struct promela_model *);
-/* The same where the earlier meaning is Spin's: false under --spin, and else with a remark. */
-bool promela_departs(struct promela_model *, struct diag *, struct span, const char *text);
+/* `affects` says whether the revision changes the meaning of the construct at hand. If so,
+ * records that in the model, because trails and checkpoints depend on it. Returns true if the
+ * construct is affected and gets the revised meaning; under the rules of an older file it keeps
+ * the earlier one. Pass the whole condition as `affects`; do not call this after && or ||. */
+bool promela_record_revision(struct promela_model *, enum ir_revision, bool affects);
+
+/* For a construct to which revision 3 gives another meaning than Spin does. Under --spin,
+ * returns false. Otherwise reports the remark, and then acts as promela_record_revision(). */
+bool promela_record_departure(struct promela_model *, struct diag *, struct span,
+                              const char *text);
 
 #endif

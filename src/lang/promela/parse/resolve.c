@@ -163,7 +163,8 @@ static struct promela_label *choose_label(struct promela_parser *p,
         label->call == NULL ? NULL : label_of_callers(jump, p->proctype, label->call->outer);
   if (other == NULL || other == label)
     return label;
-  const bool follows = differs && p->model->as_spin && promela_revised(p->model);
+  const bool follows =
+      promela_record_revision(p->model, IR_REVISION_3, differs && p->model->as_spin);
   promela_warn_of_ambiguity(
       p, jump->position.span,
       arena_printf(p->arena, "this process has several labels '%s'", label->name),

@@ -67,7 +67,8 @@ static bool stays_in_c(struct promela_parser *p, const struct promela_token *tok
   if (argument->n == 1 &&
       promela_token_is(argument->at, arena_text(p->arena, token->text, token->length)))
     return false;
-  if (p->model->as_spin && is_variable_in_c(p, token) && promela_revised(p->model))
+  const bool follows_spin = p->model->as_spin && is_variable_in_c(p, token);
+  if (promela_record_revision(p->model, IR_REVISION_3, follows_spin))
     return true;
   promela_remark(
       p->model, p->diag, token->position.span,
