@@ -1,12 +1,13 @@
 /* copy.c - copies the states of a store in roughly ascending order of their refs.
  *
- * This is the migration from the store `tree` to another exact store (move.c).
+ * This is the migration from the store `tree` to another exact store.
  *
  * `tree` drains in hash order, and the automaton of a random subset of the states is many times
  * larger than that of all of them. States with neighbouring refs share a half, so the copy
  * makes one pass over the store for each range of refs, and the automaton stays near its final
  * size. The old store is freed only at the end, so a copy that does not fit loses nothing.
  */
+#include "search/migration/estimate.h"
 #include "search/migration/migration.h"
 #include "search/polling.h"
 
@@ -48,13 +49,7 @@ static void choose_ranges(const struct search *s, uint64_t last[COPY_PASSES]) {
   last[COPY_PASSES - 1] = UINT64_MAX;
 }
 
-/* Where the states go: into a store, or to the engine if `kind` is NULL. */
-struct target {
-  const struct store_kind *kind;
-  struct store_work *work;
-};
-
-static bool put_rows(struct search *s, const struct target *to, uint32_t n) {
+static bool put_rows(struct search *s, const struct migration_target *to, uint32_t n) {
   search_hash_migrating(s, n);
   return to->kind->put(to->work, &s->migration.rows, 0, n) == n;
 }
@@ -74,9 +69,9 @@ static bool notify_engine(struct search *s, uint32_t n) {
   return true;
 }
 
-/* Passes the states whose refs are in [first, last] to the target. False if memory ran out or
- * the search was stopped. */
-static bool copy_range(struct search *s, const struct target *to, uint64_t first,
+/* Passes the states whose refs are in [first, last] to the target, or to the engine if that is
+ * NULL. False if memory ran out or the search was stopped. */
+static bool copy_range(struct search *s, const struct migration_target *to, uint64_t first,
                        uint64_t last) {
   struct rows *rows = &s->migration.rows;
   uint64_t ref[STORE_DRAIN], cursor = 0;
@@ -93,8 +88,7 @@ static bool copy_range(struct search *s, const struct target *to, uint64_t first
           s->store_kind->get(s->worker->store, ref[i], rows_at(rows, at));
     }
     if (rows->batch.n >= STORE_DRAIN || n == 0) {
-      if (!(to->kind == NULL ? notify_engine(s, rows->batch.n)
-                             : put_rows(s, to, rows->batch.n)))
+      if (!(to == NULL ? notify_engine(s, rows->batch.n) : put_rows(s, to, rows->batch.n)))
         return false;
       rows->batch.n = 0;
     }
@@ -104,7 +98,7 @@ static bool copy_range(struct search *s, const struct target *to, uint64_t first
   return !s->stop;
 }
 
-static bool copy_all(struct search *s, const struct target *to) {
+static bool copy_all(struct search *s, const struct migration_target *to) {
   uint64_t last[COPY_PASSES];
   choose_ranges(s, last);
   for (uint32_t i = 0; i < COPY_PASSES; i++) {
@@ -115,17 +109,67 @@ static bool copy_all(struct search *s, const struct target *to) {
   return true;
 }
 
-bool search_copy_states(struct search *s, const struct store_kind *kind,
-                        struct store_work *to) {
-  return copy_all(s, &(struct target){kind, to});
-}
-
-/* Lists the old store once more at the end, to free its index piece by piece. */
-bool search_finish_copy(struct search *s) {
+/* After the copy, reports each state to the engine, and frees the index of the old store piece
+ * by piece. That store can then only return states. False if memory ran out or the search was
+ * stopped. */
+static bool retire_old_store(struct search *s) {
   uint64_t ref[STORE_DRAIN], cursor = 0;
-  if (s->worker->engine->state_migrated != NULL && !copy_all(s, &(struct target){NULL, NULL}))
+  if (s->worker->engine->state_migrated != NULL && !copy_all(s, NULL))
     return false;
   for (uint32_t n; (n = s->store_kind->list(s->worker->store, &cursor, ref, NULL)) > 0;)
     s->store_kind->release(s->worker->store, cursor, n);
   return true;
+}
+
+/* Whether the frontier, prepared for this kind, fits into the memory of the store's index and
+ * `spare` bytes. */
+static bool frontier_fits(const struct search *s, const struct store_kind *kind,
+                          uint64_t spare) {
+  struct store_usage usage;
+  s->store_kind->usage(s->store, &usage);
+  return s->worker->order->migration_bytes(s->worker->frontier, kind) <
+         usage.index_bytes + spare;
+}
+
+bool search_may_copy(const struct search *s, const struct store_kind *kind) {
+  return frontier_fits(s, kind, budget_left_nominal(s->budget));
+}
+
+/* Copies the states, and returns whether the frontier and the engine can follow. */
+static bool fill_target(struct search *s, const struct migration_target *to) {
+  struct worker *w = s->worker;
+  if (!copy_all(s, to) || !frontier_fits(s, to->kind, budget_left(s->budget)))
+    return false;
+  return w->engine->begin_migration == NULL || w->engine->begin_migration(w, to->kind);
+}
+
+/* Builds the new store beside the old one. If that fails, nothing is left of it. */
+static bool build_target(struct search *s, struct migration_target *to) {
+  const struct store_config config = {0};
+  if (!search_open_store(s->worker, to->kind, &config, &to->store, &to->work))
+    return false;
+  if (fill_target(s, to))
+    return true;
+  search_correct_estimate(s, to->kind, to->store);
+  search_discard_target(to);
+  return false;
+}
+
+/* Freeing the old index provides the memory for the frontier. */
+bool search_move_by_copying(struct search *s, const struct store_kind *kind) {
+  struct worker *w = s->worker;
+  const struct store_config old_config = s->store_config;
+  struct migration_target to = {.kind = kind};
+  if (!build_target(s, &to)) {
+    s->store_config = old_config;
+    s->migration.refused = kind;
+    return false;
+  }
+  const bool is_prepared = retire_old_store(s) && w->order->migrate(w->frontier, kind);
+  search_install_target(s, &to);
+  const bool is_in_use = w->order->use(w->frontier, kind, to.work);
+  s->result->migration_failed = !is_prepared || !is_in_use;
+  if (s->result->migration_failed)
+    search_limit(s, SEARCH_MEMORY);
+  return !s->result->migration_failed;
 }

@@ -4,6 +4,15 @@
 
 #include "search/core.h"
 
+enum { MIGRATION_ROWS = 2 * STORE_DRAIN /* the capacity of migration.rows */ };
+
+/* The store to which the states are moving. */
+struct migration_target {
+  const struct store_kind *kind;
+  struct store *store;
+  struct store_work *work;
+};
+
 /* move.c */
 
 /* Allocates the buffers of a migration in advance. False if the budget is exhausted. */
@@ -20,13 +29,16 @@ bool worker_reclaim(struct worker *);
 bool worker_relieve_queue(struct worker *);
 /* Between two steps: migrates to `sorted` if it can, because another partition has. */
 void search_follow_to_sorted(struct search *);
-/* Rows [from, to) were answered by the old store. Replaces their references by those of the new
- * store, and keeps the answers. */
-void search_refresh_refs(struct search *, struct rows *, uint32_t from, uint32_t to);
+
+/* next_store.c */
+
 /* Sets migration.check_at, which depends only on the budget and the number of stored states. */
 void search_schedule_check(struct search *);
 /* The store to migrate to, as things stand; or NULL. */
 const struct store_kind *search_next_store(const struct search *);
+/* Sets migration.next, and the number of states that forces that migration under --move-after.
+ * Schedules the next check. */
+void search_plan_migration(struct search *);
 
 /* trigger.c */
 
@@ -37,14 +49,17 @@ void search_migrate_if_due(struct search *);
  * finish, and then stops it. */
 void search_await_memory(struct search *, uint64_t bytes);
 
-/* to_sorted.c */
+/* drain.c */
 
-/* A store, and a position for its each(). */
-struct search_source {
-  const struct store_kind *kind;
-  struct store_work *work;
-  uint64_t cursor;
-};
+/* Prepares the frontier and the engine for search_move_by_draining(). False if either refuses,
+ * or if the migration would gain too little. */
+bool search_prepare_drain(struct search *, const struct store_kind *);
+/* Drains the store into a new one of this kind, or into `sorted` if that does not fit, and
+ * installs it. If neither can take all states, sets the limit and returns false. */
+bool search_move_by_draining(struct search *, const struct store_kind *,
+                             const struct open_range *);
+
+/* to_sorted.c */
 
 /* Whether the states may still migrate to the store `sorted`. */
 bool search_may_sort(const struct search *);
@@ -53,26 +68,36 @@ const struct store_kind *search_next_towards_sorted(const struct search *);
 /* If they may, claims the memory for that and examines the disk, unless it has. */
 void search_hold_reserve(struct search *);
 void search_release_reserve(struct search *);
-/* Drains the store into a new one of that kind, which the caller must install. The range has
- * the decoded rows that are answered but not settled. `partial`, unless NULL, has the states
- * before migration.cursor, apart from some of migration.rows. NULL if it declines, which is
- * final and leaves the states alone. If they are lost, it sets the limit and
- * `migration_failed`. */
-struct store_work *search_sort_states(struct search *, const struct open_range *,
-                                      const struct search_source *partial);
+/* Drains the store into a new one of that kind, and installs it. The range has the decoded rows
+ * that are answered but not settled. `partial`, unless NULL, has the states before
+ * migration.cursor, apart from some of migration.rows. False if the search may not sort or
+ * declines to, which is final and leaves the states alone. Also false if they are lost; it then
+ * sets the limit and `migration_failed`. */
+bool search_move_to_sorted(struct search *, const struct open_range *,
+                           const struct migration_target *partial);
 
 /* copy.c */
 
-/* Whether a migration to this kind of store must use search_copy_states(). */
+/* Whether a migration to this kind of store must use search_move_by_copying(). */
 bool search_must_copy(const struct search *, const struct store_kind *);
 /* Hashes the first n rows of migration.rows. */
 void search_hash_migrating(struct search *, uint32_t n);
-/* Copies all states of a store with STORE_LISTS, which stays intact, into another. False if
- * memory ran out or the search was stopped. */
-bool search_copy_states(struct search *, const struct store_kind *, struct store_work *to);
-/* After that, reports each state to the engine and frees the index of the old store, which can
- * then only return states. False if memory ran out or the search was stopped. */
-bool search_finish_copy(struct search *);
+/* Whether the frontier is expected to fit into memory after such a migration. */
+bool search_may_copy(const struct search *, const struct store_kind *);
+/* Copies all states into a new store, and installs it. If the copy does not fit, returns false,
+ * keeps the old store, and rules this kind out. If the frontier or the engine then fails to
+ * follow, returns false and sets the limit and `migration_failed`. */
+bool search_move_by_copying(struct search *, const struct store_kind *);
+
+/* install.c */
+
+/* Closes the search's store, puts the target in its place, and records the migration. */
+void search_install_target(struct search *, const struct migration_target *);
+/* Closes a target that will not be installed. */
+void search_discard_target(const struct migration_target *);
+/* Rows [from, to) were answered by the old store. Replaces their references by those of the new
+ * store, and keeps the answers. */
+void search_refresh_refs(struct search *, struct rows *, uint32_t from, uint32_t to);
 
 /* sample.c */
 

@@ -23,6 +23,13 @@ enum {
       2 /* the store gains nothing unless it gets this fraction more than its reserve */
 };
 
+/* A store, and a position for its each(). */
+struct source_store {
+  const struct store_kind *kind;
+  struct store_work *work;
+  uint64_t cursor;
+};
+
 /* ---- whether to migrate ---- */
 
 static const struct store_kind *sorted_kind(void) {
@@ -99,7 +106,7 @@ static bool goes_on(struct transfer *t) {
   return !t->search->stop;
 }
 
-static void observe(struct transfer *t, struct search_source source) {
+static void observe(struct transfer *t, struct source_store source) {
   struct search_migration_state *m = &t->search->migration;
   struct rows *rows = &t->search->resolved;
   for (uint32_t seen = 0, n = 1; n > 0 && seen < OBSERVED_STATES; seen += n) {
@@ -159,7 +166,7 @@ static bool transfer_rows(struct transfer *t, const struct rows *rows, const uin
   return true;
 }
 
-static bool transfer_store(struct transfer *t, struct search_source source) {
+static bool transfer_store(struct transfer *t, struct source_store source) {
   struct rows *rows = &t->search->resolved;
   while (store_drain(source.kind, source.work, &source.cursor, rows,
                      t->search->migration.bits) > 0)
@@ -169,11 +176,12 @@ static bool transfer_store(struct transfer *t, struct search_source source) {
 }
 
 static bool transfer_all(struct transfer *t, struct store_work *work,
-                         const struct open_range *range, const struct search_source *partial) {
+                         const struct open_range *range,
+                         const struct migration_target *partial) {
   struct search *s = t->search;
   struct worker *w = s->worker;
   const struct search_migration_state *m = &s->migration;
-  const struct search_source old = {s->store_kind, w->store, partial != NULL ? m->cursor : 0};
+  const struct source_store old = {s->store_kind, w->store, partial != NULL ? m->cursor : 0};
   const struct frontier_handover queue = {sorted_kind(), work,
                                           partial != NULL ? partial->work : NULL, take_open, t};
   observe(t, old);
@@ -181,7 +189,8 @@ static bool transfer_all(struct transfer *t, struct store_work *work,
     old.kind->release(old.work, 0, 0);
   if (!transfer_links(t, range) || !w->order->hand_over(w->frontier, &queue, &t->next_open) ||
       (partial != NULL && !transfer_rows(t, &m->rows, m->old_ref)) || !transfer_store(t, old) ||
-      (partial != NULL && !transfer_store(t, *partial)))
+      (partial != NULL &&
+       !transfer_store(t, (struct source_store){partial->kind, partial->work, 0})))
     return false;
   for (; t->next_open < w->found; t->next_open++) {
     const uint32_t i = row_of(s, range, t->next_open);
@@ -202,10 +211,11 @@ static bool open_sorted(struct search *s, struct store **store, struct store_wor
   return false;
 }
 
-struct store_work *search_sort_states(struct search *s, const struct open_range *range,
-                                      const struct search_source *partial) {
-  if (!search_may_sort(s))
-    return NULL;
+bool search_move_to_sorted(struct search *s, const struct open_range *range,
+                           const struct migration_target *partial) {
+  const struct search_options *o = s->options;
+  if (s->stop || !search_may_sort(s))
+    return false;
   struct transfer t = {.search = s, .to = sorted_kind()->deferral};
   struct store_work *work = NULL;
   search_release_reserve(s);
@@ -213,9 +223,13 @@ struct store_work *search_sort_states(struct search *s, const struct open_range 
   s->migration.declines_sorting =
       s->result->seems_unbounded || !open_sorted(s, &t.store, &work);
   if (s->migration.declines_sorting)
-    return NULL;
+    return false;
   s->result->migration_failed = !transfer_all(&t, work, range, partial);
   if (s->result->migration_failed)
     search_limit(s, SEARCH_MEMORY);
-  return work;
+  search_install_target(s, &(struct migration_target){sorted_kind(), work->store, work});
+  s->worker->stats.memory.is_sorted = true;
+  if (o->sorted != NULL && !s->stop)
+    o->sorted(o->context, o, s->worker->stats.stored);
+  return !s->result->migration_failed;
 }
