@@ -352,8 +352,9 @@ void emit_needed(struct emit *);
 
 /* trace.c: prints observe(), which advances the model's trace or notrace, if it has one. */
 void emit_trace(struct emit *);
-/* True if the trace may observe the operation. `number` is the channel number as C text. */
-bool emit_is_observed(const struct emit *, const struct ir_operation *, const char *number,
+/* True if the trace may observe the operation. `channel` is the number of its channel, or 0 if
+ * that is known only at run time. */
+bool emit_is_observed(const struct emit *, const struct ir_operation *, uint32_t channel,
                       bool handshake);
 /* These print a call of observe(), with the message as the name of an array or as single
  * values. The variables `row`, `changed` and `broken` must be in scope. */

@@ -174,7 +174,7 @@ static void send(struct emit *e, const struct emit_context *in, const struct ir_
               emit_chan_cell(text, sizeof text, p, "row", f, c->capacity == 1 ? "0" : m),
               value[f]);
   emit_line(e, "%s = %s + 1;", emit_chan_count(text, sizeof text, p, "row"), number);
-  if (emit_is_observed(e, o, p->number, false))
+  if (emit_is_observed(e, o, p->value, false))
     emit_observe_message(e, in, true, p->number, value, c->n_fields);
   if (e->model->lossy) {
     e->depth--;
@@ -207,7 +207,7 @@ static void receive(struct emit *e, const struct emit_context *in, const struct 
               emit_chan_cell(text, sizeof text, p, "row", i, at));
   }
   trace_message(e, false, p, value);
-  if (emit_is_observed(e, o, p->number, false))
+  if (emit_is_observed(e, o, p->value, false))
     emit_observe_message(e, in, false, p->number, value, c->n_fields);
   if (!o->keep)
     emit_line(e, "remove_%u(row + %s, %s);", e->kinds->of[c->index], p->at, at);
@@ -277,7 +277,7 @@ void emit_rv_receive(struct emit *e, const struct emit_context *in,
     check_fields(e, in, o, other);
   e->helpers |= EMIT_VALUES;
   emit_line(e, "if (run->trace && !run->muted) tell_values(run, TS_TRACE_RECEIVE);");
-  if (emit_is_observed(e, o, c != NULL ? ref.number : "", true)) {
+  if (emit_is_observed(e, o, c != NULL ? ref.value : 0, true)) {
     emit_observe(e, in, true, "run->channel", "run->value");
     emit_observe(e, in, false, "run->channel", "run->value");
   }

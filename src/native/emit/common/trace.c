@@ -11,18 +11,18 @@
 
 #include <stdio.h>
 
-/* Unless `number` is a literal, it may be any channel. */
-bool emit_is_observed(const struct emit *e, const struct ir_operation *o, const char *number,
+bool emit_is_observed(const struct emit *e, const struct ir_operation *o, uint32_t channel,
                       bool handshake) {
   const struct ir_trace *t = e->model->trace;
-  unsigned known = 0;
   if (t == NULL || o->keep)
     return false;
-  if (sscanf(number, "%u", &known) != 1 || known >= t->n_channels)
-    return sscanf(number, "%u", &known) != 1;
-  return handshake
-             ? t->watched[known] != 0
-             : (t->watched[known] & (o->is_send ? IR_TRACE_SENDS : IR_TRACE_RECEIVES)) != 0;
+  if (channel == 0)
+    return true;
+  if (channel >= t->n_channels)
+    return false;
+  if (handshake)
+    return t->watched[channel] != 0;
+  return (t->watched[channel] & (o->is_send ? IR_TRACE_SENDS : IR_TRACE_RECEIVES)) != 0;
 }
 
 /* Bit 0 of `changed` marks the globals, which include the automaton's location. */
