@@ -48,6 +48,21 @@ def check_the_long_help_has_all_options_and_the_names_that_they_take(t):
         assert "more" not in found[1]
 
 
+def check_the_long_help_begins_with_the_commands_own_options(t):
+    for command, own in [("mutate", "verbose mutant skip baseline write-baseline output"),
+                         ("sim", "steps from interactive chart svg html"),
+                         ("trail", "full messages process variable chart svg html"),
+                         ("info", "backward code"),
+                         ("graph", "depth around format output"),
+                         ("automaton", "format degeneralise negate"),
+                         ("conform", "only ignore fields bind split merge complete"),
+                         ("cover", "output lines only ignore steps"),
+                         ("bench", "output store order reduce results fresh show list only repeat baseline table chart")]:
+        listed = re.findall(r"(?m)^  (?:-., )?--([a-z-]+)", t.run("help", command).stdout)
+        assert listed[:len(own.split())] == own.split(), (command, listed)
+        assert len(listed) == len(set(listed)), (command, listed)
+
+
 def check_the_formats_of_a_graph(t):
     t.file("m.dve", ROUND)
     t.error("graph", "--format", "svg", "m.dve", says="--format must be dot or aut, not 'svg'; dot -Tsvg makes a picture")

@@ -1,7 +1,8 @@
 /* help.c - help texts and the manual page (in troff), all printed from options.def.
  *
  * A command's short help fits a screen of 24 lines and 80 columns. The long help lists all
- * options, those of `check` in groups, and the values that they take.
+ * options, and the values that they take. It begins with the command's own options; `check`
+ * begins with its common ones, and has the others in groups.
  */
 #include "cli/help/help.h"
 #include "options/method_names.h"
@@ -123,21 +124,54 @@ static void help_option_of(enum command command, enum option option, bool all, F
   help_option(&e, all, out);
 }
 
-static void help_options(enum command command, bool all, FILE *out) {
-  const bool crowded = all ? command == COMMAND_CHECK : is_crowded(command);
+/* Whether the option is one of the command's own, as opposed to those that it shares with
+ * `check` or that describe the model. */
+static bool is_own(enum command command, enum option option) {
+  return takes(command, option) && !takes(COMMAND_CHECK, option) &&
+         !(options_entry(option)->commands & OPTIONS_MODEL);
+}
+
+static void help_own_first(enum command command, FILE *out) {
   for (enum option i = 0; i < OPTIONS; i++)
-    if (takes(command, i) && !(crowded && (options_entry(i)->commands & OPTIONS_RARE)))
-      help_option_of(command, i, all, out);
-  if (crowded && !all)
-    help_rare(command, out);
-  for (uint32_t g = 0; g < GROUPS && crowded && all; g++) {
+    if (is_own(command, i))
+      help_option_of(command, i, true, out);
+  for (enum option i = 0; i < OPTIONS; i++)
+    if (takes(command, i) && !is_own(command, i))
+      help_option_of(command, i, true, out);
+}
+
+static bool is_rare(enum option option) {
+  return (options_entry(option)->commands & OPTIONS_RARE) != 0;
+}
+
+static void help_check_in_groups(FILE *out) {
+  for (enum option i = 0; i < OPTIONS; i++)
+    if (takes(COMMAND_CHECK, i) && !is_rare(i))
+      help_option(options_entry(i), true, out);
+  for (uint32_t g = 0; g < GROUPS; g++) {
     fprintf(out, "\n%s\n", groups[g].title);
-    for (enum option i = 0; i < OPTIONS; i++) {
-      const struct option_entry *e = options_entry(i);
-      if (takes(command, i) && (e->commands & OPTIONS_RARE) && group_of(e) == g)
-        help_option(e, all, out);
-    }
+    for (enum option i = 0; i < OPTIONS; i++)
+      if (takes(COMMAND_CHECK, i) && is_rare(i) && group_of(options_entry(i)) == g)
+        help_option(options_entry(i), true, out);
   }
+}
+
+static void help_short(enum command command, FILE *out) {
+  const bool crowded = is_crowded(command);
+  for (enum option i = 0; i < OPTIONS; i++)
+    if (takes(command, i) && !(crowded && is_rare(i)))
+      help_option_of(command, i, false, out);
+  if (crowded)
+    help_rare(command, out);
+}
+
+static void help_options(enum command command, bool all, FILE *out) {
+  if (!all)
+    help_short(command, out);
+  else if (command == COMMAND_CHECK)
+    help_check_in_groups(out);
+  else
+    help_own_first(command, out);
 }
 
 /* Lists the methods of each option. `--store help` and the like describe them. */
