@@ -1,6 +1,5 @@
 /* bench.c - `cairn bench`: runs a suite of models and methods, and shows the results. */
 #include "cli/command.h"
-#include "cli/common/model_reads.h"
 #include "driver/load/loader.h"
 #include "driver/output/target.h"
 #include "options/errors.h"
@@ -109,34 +108,12 @@ static int prepare(struct bench *b) {
   return b->baseline == NULL || has_run(b, b->baseline) ? EXIT_OK : EXIT_INVALID;
 }
 
-/* True if `path` is the model of some row. */
-static bool is_model(const struct bench *b, const char *path) {
+/* The rows whose inputs no output may overwrite. */
+static struct target_suite inputs_of(const struct bench *b) {
+  struct target_row *row = ARENA_ARRAY(b->arena, b->plan->rows.n, struct target_row);
   for (uint32_t i = 0; i < b->plan->rows.n; i++)
-    if (source_same_file(path, b->plan->rows.at[i].model))
-      return true;
-  return false;
-}
-
-/* True if the check of some row reads `path`. */
-static bool is_included(const struct bench *b, const char *path) {
-  for (uint32_t i = 0; i < b->plan->rows.n; i++) {
-    const struct plan_row *row = &b->plan->rows.at[i];
-    struct {
-      char **at;
-      uint32_t n, capacity;
-    } words = {0};
-    struct options o;
-    *ARENA_PUSH(b->arena, &words) = arena_printf(b->arena, "cairn");
-    *ARENA_PUSH(b->arena, &words) = arena_printf(b->arena, "check");
-    for (char **word = row->argv; word != NULL && *word != NULL; word++)
-      *ARENA_PUSH(b->arena, &words) = *word;
-    *ARENA_PUSH(b->arena, &words) = arena_printf(b->arena, "%s", row->model);
-    if (options_read(&o, (int)words.n, words.at,
-                     ARENA_ARRAY(b->arena, words.n + 1, struct option_given)) &&
-        model_reads(&o, path) == MODEL_READS_FILE)
-      return true;
-  }
-  return false;
+    row[i] = (struct target_row){b->plan->rows.at[i].model, b->plan->rows.at[i].argv};
+  return (struct target_suite){row, b->plan->rows.n};
 }
 
 /* True if the results file has lines, but none of them is a result. */
@@ -153,19 +130,16 @@ static int check_targets(const struct bench *b) {
       {OPTION_RESULTS, b->results, NULL, false},
       {OPTION_OUTPUT, v[OPTION_OUTPUT].text, NULL, false},
       {OPTION_CHART, v[OPTION_CHART].text, &outfile_chart, v[OPTION_FORCE].given}};
-  char why[TARGET_MESSAGE_SIZE];
+  const struct target_suite inputs = inputs_of(b);
   for (uint32_t i = 0; i < sizeof target / sizeof *target; i++) {
     if (target[i].path == NULL)
       continue;
-    if (target_refused(&target[i], b->arena, why))
+    const bool may_be_included = target[i].option == OPTION_RESULTS
+                                     ? holds_no_results(b)
+                                     : access(target[i].path, F_OK) == 0;
+    const char *why = target_refusal_by_suite(&target[i], &inputs, may_be_included, b->arena);
+    if (why != NULL)
       return fail_with(EXIT_INVALID, "%s", why);
-    const bool may_be_other = target[i].option == OPTION_RESULTS
-                                  ? holds_no_results(b)
-                                  : access(target[i].path, F_OK) == 0;
-    if (is_model(b, target[i].path) || (may_be_other && is_included(b, target[i].path)))
-      return fail_with(EXIT_INVALID,
-                       "--%s %s would overwrite a model of the suite: name another file",
-                       options_entry(target[i].option)->name, target[i].path);
   }
   if (!v[OPTION_FORCE].given && holds_no_results(b))
     return fail_with(EXIT_INVALID,

@@ -8,7 +8,6 @@
  */
 #include "cli/command.h"
 #include "cli/common/expand.h"
-#include "driver/load/headers.h"
 #include "driver/load/loader.h"
 #include "driver/output/target.h"
 #include "driver/single_claim.h"
@@ -371,9 +370,7 @@ static bool write_file(struct explore *e) {
                                 e->o->value[OPTION_FORCE].given};
   char why[TARGET_MESSAGE_SIZE];
   struct outfile out;
-  if (target.force)
-    headers_read(&e->loaded);
-  if (target_refused(&target, e->loaded.arena, why))
+  if (target_refused_by_model(&target, &e->loaded, why))
     return loaded_fail(&e->loaded, EXIT_INVALID, "%s", why);
   if (!outfile_open(&out, target.path))
     return loaded_fail(&e->loaded, EXIT_INVALID, "%s: %s", path, strerror(errno));

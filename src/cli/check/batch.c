@@ -9,12 +9,10 @@
 #include "cli/check/side_by_side.h"
 #include "cli/check/sizes.h"
 #include "cli/check/test_comments.h"
-#include "cli/common/model_reads.h"
 
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
-#include "base/source.h"
 #include "base/system/sort.h"
 #include "base/system/system.h"
 #include "base/utf8.h"
@@ -372,46 +370,31 @@ static const struct report {
                {OPTION_JUNIT, &outfile_junit, write_suites}};
 enum { N_REPORTS = sizeof reports / sizeof *reports };
 
-/* Refuses a file that only --force would replace, if a check may include it. Returns 0, or the
- * exit status. */
-static int spare_includes(const struct batch *s, enum option option,
-                          const struct outfile_kind *kind) {
-  const char *path = s->o->value[option].text;
-  if (path == NULL || !s->o->value[OPTION_FORCE].given || !outfile_holds_other(path, kind))
+/* The models and checks whose inputs no output may overwrite. */
+static struct target_batch inputs_of(const struct batch *s) {
+  struct target_check *check = ARENA_ARRAY(s->arena, s->n_all, struct target_check);
+  for (uint32_t i = 0; i < s->n_all; i++)
+    check[i] = (struct target_check){s->reply[i].o, s->reply[i].title};
+  return (struct target_batch){s->paths.at, s->paths.n, check, s->n_all};
+}
+
+/* Refuses a --trail that some check may include. Returns 0, or the exit status. */
+static int check_trail_target(const struct batch *s) {
+  const struct target target = {OPTION_TRAIL, s->o->value[OPTION_TRAIL].text, &outfile_trail,
+                                s->o->value[OPTION_FORCE].given};
+  if (target.path == NULL)
     return 0;
-  for (const struct child *c = s->reply; c < s->reply + s->n_all; c++) {
-    const enum model_reads reads =
-        c->o->problem[0] != '\0' ? MODEL_READS_NOT : model_reads(c->o, path);
-    if (reads != MODEL_READS_NOT)
-      return fail_with(EXIT_INVALID,
-                       "--%s %s is not written, since %s %s it: name another file",
-                       options_entry(option)->name, path, c->title,
-                       reads == MODEL_READS_FILE ? "reads" : "is rejected, and may include");
-  }
-  return 0;
+  const struct target_batch inputs = inputs_of(s);
+  const char *why = target_refusal_by_includes(&target, &inputs, s->arena);
+  return why == NULL ? 0 : fail_with(EXIT_INVALID, "%s", why);
 }
 
-/* True if a check includes a file that another might take for its default trail. */
-static bool includes_trail_name(const struct batch *s) {
-  DIR *folder = opendir(".");
-  bool includes = false;
-  if (folder == NULL)
-    return false;
-  for (const struct dirent *entry; !includes && (entry = readdir(folder)) != NULL;) {
-    if (!outfile_is_trail_name(entry->d_name) ||
-        !outfile_holds_other(entry->d_name, &outfile_trail))
-      continue;
-    for (const struct child *c = s->reply; !includes && c < s->reply + s->n_all; c++)
-      includes =
-          c->o->problem[0] == '\0' && model_reads(c->o, entry->d_name) == MODEL_READS_FILE;
-  }
-  closedir(folder);
-  return includes;
-}
-
-/* A check knows only its own includes, so then --force holds for the reports alone. */
+/* Lets --force hold for the reports alone, if a trail might replace an include. */
 static void withhold_force(struct batch *s) {
-  if (!s->o->value[OPTION_FORCE].given || !includes_trail_name(s))
+  if (!s->o->value[OPTION_FORCE].given)
+    return;
+  const struct target_batch inputs = inputs_of(s);
+  if (!target_batch_includes_trail(&inputs))
     return;
   for (struct child *c = s->reply; c < s->reply + s->n_all; c++) {
     struct options *own = ARENA_NEW(s->arena, struct options);
@@ -427,18 +410,14 @@ static int open_report(const struct batch *s, const struct report *report,
                        struct outfile *out) {
   const char *path = s->o->value[report->option].text;
   const char *name = options_entry(report->option)->name;
-  char why[TARGET_MESSAGE_SIZE];
   const struct target target = {report->option, path, report->kind,
                                 s->o->value[OPTION_FORCE].given};
   if (path == NULL)
     return 0;
-  for (uint32_t i = 0; i < s->paths.n; i++)
-    if (strcmp(path, "-") != 0 && source_same_file(path, s->paths.at[i]))
-      return fail_with(EXIT_INVALID, "--%s names the model %s itself", name, path);
-  if (target_refused(&target, NULL, why))
+  const struct target_batch inputs = inputs_of(s);
+  const char *why = target_refusal_by_batch(&target, &inputs, s->arena);
+  if (why != NULL)
     return fail_with(EXIT_INVALID, "%s", why);
-  if (spare_includes(s, report->option, report->kind) != 0)
-    return EXIT_INVALID;
   return outfile_open(out, path)
              ? 0
              : fail_with(EXIT_INVALID, "--%s %s: %s", name, path, strerror(errno));
@@ -565,7 +544,7 @@ static int check_all(struct batch *s) {
   else
     list_checks(s);
   if (status == 0)
-    status = spare_includes(s, OPTION_TRAIL, &outfile_trail);
+    status = check_trail_target(s);
   for (uint32_t i = 0; i < N_REPORTS && status == 0; i++)
     status = open_report(s, &reports[i], &out[i]);
   if (status == 0) {

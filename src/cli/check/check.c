@@ -12,7 +12,6 @@
 
 #include "base/clock.h"
 #include "base/exit_status.h"
-#include "base/source.h"
 #include "report/format/outfile.h"
 
 #include <unistd.h>
@@ -21,13 +20,8 @@
 void command_check_refused(const struct options *o) {
   const char *path = o->value[OPTION_JSON].text;
   struct outfile out;
-  /* --force is ignored: the files that the model includes are unknown, and this could be
-   * one. */
   const struct target target = {OPTION_JSON, path, &outfile_json, false};
-  char why[TARGET_MESSAGE_SIZE];
-  bool overwrites =
-      path != NULL && o->operand[0] != NULL && source_same_file(path, o->operand[0]);
-  if (path == NULL || *path == '\0' || overwrites || target_refused(&target, NULL, why) ||
+  if (path == NULL || *path == '\0' || target_refused_by_command(&target, o) ||
       !outfile_open(&out, path))
     return;
   struct driver *d = driver_run(&(struct driver_request){.options = o});

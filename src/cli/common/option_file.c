@@ -2,7 +2,6 @@
 #include "cli/common/option_file.h"
 
 #include "base/exit_status.h"
-#include "driver/load/headers.h"
 
 #include <errno.h>
 #include <string.h>
@@ -12,7 +11,7 @@ bool write_target(struct loaded *l, const struct target *target,
   const char *path = target->path, *name = options_entry(target->option)->name;
   char why[TARGET_MESSAGE_SIZE];
   struct outfile out;
-  if (target_refused(target, l->arena, why))
+  if (target_refused_by_model(target, l, why))
     return loaded_fail(l, EXIT_INVALID, "%s", why);
   if (!outfile_open(&out, path))
     return loaded_fail(l, EXIT_INVALID, "--%s %s: %s", name, path, strerror(errno));
@@ -30,7 +29,5 @@ bool write_option_file(struct loaded *l, enum option option, const struct outfil
                        void (*write)(void *context, FILE *), void *context) {
   const struct target target = {option, l->o->value[option].text, kind,
                                 l->o->value[OPTION_FORCE].given && l->is_parsed};
-  if (target.force)
-    headers_read(l);
   return write_target(l, &target, write, context);
 }

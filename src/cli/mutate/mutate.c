@@ -3,7 +3,6 @@
 #include "cli/command.h"
 #include "cli/common/option_file.h"
 #include "cli/mutate/campaign.h"
-#include "driver/load/headers.h"
 #include "driver/output/target.h"
 #include "options/errors.h"
 
@@ -19,15 +18,13 @@ static const struct outfile_kind mutant_file = {"a mutant", {NULL}};
 
 /* False, after a message, if the option names a file that some check has read. */
 static bool spares_inputs(struct campaign *c, enum option option) {
-  const struct target target = {option, c->o->value[option].text, NULL, false};
+  const struct target target = {option, c->o->value[option].text, NULL,
+                                c->o->value[OPTION_FORCE].given};
   char why[TARGET_MESSAGE_SIZE];
   for (const struct parsed_model *p = c->parsed; p != NULL && target.path != NULL;
-       p = p->earlier) {
-    if (p->loaded.is_parsed && c->o->value[OPTION_FORCE].given)
-      headers_read(&p->loaded);
-    if (target_refused(&target, p->loaded.arena, why))
+       p = p->earlier)
+    if (target_refused_by_model(&target, &p->loaded, why))
       return loaded_fail(&c->loaded, EXIT_INVALID, "%s", why);
-  }
   return true;
 }
 

@@ -1,7 +1,6 @@
 /* outputs.c - the JSON, JUnit and trail files of a verification. See outputs.h. */
 #include "driver/output/outputs.h"
 
-#include "driver/load/headers.h"
 #include "driver/output/target.h"
 
 #include "base/source.h"
@@ -50,28 +49,6 @@ bool outputs_probe(const struct options *o, struct outcome *outcome) {
   return probe(&reports[0], o, outcome) && probe(&reports[1], o, outcome);
 }
 
-/* True, with a message in `why`, if two targets, or a target and the resumed file, are the same
- * file. A checkpoint may replace the resumed one. */
-static bool clashes(const struct target *target, uint32_t n, const char *resume, char *why) {
-  for (uint32_t i = 0; i < n; i++) {
-    const char *path = target[i].path, *name = options_entry(target[i].option)->name;
-    if (path == NULL || strcmp(path, "-") == 0)
-      continue;
-    if (resume != NULL && target[i].option != OPTION_CHECKPOINT &&
-        source_same_file(path, resume)) {
-      snprintf(why, TARGET_MESSAGE_SIZE, "--%s and --resume name the same file", name);
-      return true;
-    }
-    for (uint32_t k = i + 1; k < n; k++)
-      if (target[k].path != NULL && source_same_file(path, target[k].path)) {
-        snprintf(why, TARGET_MESSAGE_SIZE, "--%s and --%s name the same file", name,
-                 options_entry(target[k].option)->name);
-        return true;
-      }
-  }
-  return false;
-}
-
 /* All input files are known by now. Neither they nor other files of the user's may be
  * overwritten. The default trail file is checked only when there is a counterexample, and then
  * causes a warning. */
@@ -83,11 +60,7 @@ const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
       {OPTION_TRAIL, o->value[OPTION_TRAIL].text, &outfile_trail, o->value[OPTION_FORCE].given},
       {OPTION_CHECKPOINT, checkpoint, &outfile_checkpoint, o->value[OPTION_FORCE].given}};
   char why[TARGET_MESSAGE_SIZE];
-  if (o->value[OPTION_FORCE].given)
-    headers_read(l);
-  bool refused = clashes(target, 4, o->value[OPTION_RESUME].text, why);
-  for (uint32_t i = 0; i < 4 && !refused; i++)
-    refused = target[i].path != NULL && target_refused(&target[i], l->arena, why);
+  const bool refused = target_any_refused(target, sizeof target / sizeof *target, l, why);
   return refused ? arena_text(l->arena, why, strlen(why)) : NULL;
 }
 
