@@ -106,7 +106,7 @@ def check_the_advice_starts_from_it(t):
     out = t.run("check", t.file("m.pml", PLANTED[5][1]), "--max-states", "100000", status=3).stdout
     assert re.search(r"\n +sent +m.pml:3 +\d+ values from 0 to \d+; still growing\n", out), out
     assert re.search(r"\nadvice +sent has taken at least \d+ values, from 0 to \d+, and is still growing; bound it\n"
-                     r" +or try ", out), out
+                     r" +\(for a clock or a counter, see docs/guide/modelling.md#time\)\n +or try ", out), out
     out = t.run("check", t.file("m.pml", PLANTED[3][1]), "--max-states", "100000", status=3).stdout
     assert re.search(r"\nadvice +down has had at least [\d,]+ different contents; lower its capacity", out), out
 

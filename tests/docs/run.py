@@ -223,10 +223,11 @@ def check_models(checked, page, text):
         if shown.group(2).split() != file.split():
             checked.fail(page, shown.group(1), "the model that is shown is not the one in the file")
     if Path(page).name == "modelling.md":
-        stages = [path.read_text() for path in checked.root.glob("models/payment-*.pml")]
+        stages = [path.read_text() for pattern in ("payment-*.pml", "lease.pml")
+                  for path in (checked.root / "models").glob(pattern)]
         for shown in re.findall(r"```promela\n(.*?)```", text, re.DOTALL):
             if not any(shown in stage for stage in stages):
-                checked.fail(page, shown.split("\n")[0], "the excerpt is in none of the stages")
+                checked.fail(page, shown.split("\n")[0], "the excerpt is in none of the guide's models")
     if Path(page).name == "dve.md":
         shown = next(lines for _, lines in blocks(text) if any(line.startswith("system") for line in lines))
         (checked.folder / "shown.dve").write_text("\n".join(shown))

@@ -177,6 +177,8 @@ bool profile_print_advice(const struct outcome *run, FILE *out) {
         : row->kind == PROFILE_ARRAY      ? "; shorten it, or reset elements after their use\n"
                                           : "; narrow it, or reset it after its use\n",
         out);
+  if (row->trend == PROFILE_GROWING)
+    fputs("            (for a clock or a counter, see docs/guide/modelling.md#time)\n", out);
   return true;
 }
 

@@ -7,7 +7,7 @@
 
 /* Prints the first rows, or all of them if that was requested. */
 void profile_print(const struct outcome *, FILE *);
-/* Prints the line of advice that follows from the first row. False if there is none. */
+/* Prints the advice that follows from the first row. False if there is none. */
 bool profile_print_advice(const struct outcome *, FILE *);
 /* Writes the key "profile". */
 void profile_write(const struct outcome *, struct json *);
