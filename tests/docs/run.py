@@ -223,7 +223,7 @@ def check_models(checked, page, text):
         if shown.group(2).split() != file.split():
             checked.fail(page, shown.group(1), "the model that is shown is not the one in the file")
     if Path(page).name == "modelling.md":
-        stages = [path.read_text() for pattern in ("payment-*.pml", "lease.pml")
+        stages = [path.read_text() for pattern in ("payment-*.pml", "lease.pml", "heartbeat.pml")
                   for path in (checked.root / "models").glob(pattern)]
         for shown in re.findall(r"```promela\n(.*?)```", text, re.DOTALL):
             if not any(shown in stage for stage in stages):
