@@ -168,6 +168,7 @@ static void report_engine(struct plan_report *report, const struct plan *plan,
     return;
   report->covered = arena_printf(plan->loaded->arena, "%s", outcome_states(&sets->stats).at);
   report->n_covered = sets->stats.stored;
+  report->covers_all = sets->is_complete;
   report->favours_sets =
       sets->lacked_time && plan->ranks == NULL &&
       (sets->is_complete || sets->stats.stored / FAR_FACTOR > a->result.stats.stored);

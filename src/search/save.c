@@ -30,11 +30,11 @@ static const struct record_field rebuild_fields[] = {
 };
 #undef FIELD
 
-#define FIELD(...) RECORD_FIELD(struct search_found, __VA_ARGS__)
+#define FIELD(...) RECORD_FIELD(struct search, __VA_ARGS__)
 static const struct record_field found_fields[] = {
-    FIELD("number", number, 0),        FIELD("action", event.action, 8),
-    FIELD("choice", event.choice, 12), FIELD("length", length, 16),
-    FIELD("order", order, 24),
+    FIELD("number", found.number, 0),        FIELD("action", found.event.action, 8),
+    FIELD("choice", found.event.choice, 12), FIELD("length", found.length, 16),
+    FIELD("order", found.order, 24),         FIELD("is_held", holds_error_node, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -152,7 +152,7 @@ static void serialize_error_kind(struct search_error *error, struct sink *sink) 
 /* The first error, and its trail if that was built. */
 static bool serialize_error(struct search *s, struct sink *sink) {
   serialize_error_kind(&s->result->error, sink);
-  record_serialize(RECORD(found_fields, 32), &s->found, sink);
+  record_serialize(RECORD(found_fields, 32), s, sink);
   const bool fine = serialize_trail(s->result, sink);
   if (sink_is_reading(sink))
     s->kept_trail = s->result->error.trail.event;

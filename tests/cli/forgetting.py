@@ -5,7 +5,7 @@ import re
 import resource
 import sys
 
-from harness import large, main
+from harness import huge, large, main
 
 # A grid of ROUNDS * SIDE * SIDE states with cycles in each round. Its last state is at depth ROUNDS + 2 * SIDE - 3.
 MODEL = """short r; byte x, y;
@@ -27,7 +27,7 @@ active proctype P() { end: do :: d_step { n < 300000 -> n++; a = 3 * n; b = 5 * 
 """
 # Its levels are narrow and many.
 DEEP = """int n; byte x;
-active proctype P() { end: do :: d_step { n < N -> n++; x = 0 } :: d_step { x < 1 -> x++; assert(n < ERROR) } od }
+active proctype P() { end: do :: d_step { n < N -> n++; x = 0 } :: d_step { x < 1 -> x++; assert(n != ERROR) } od }
 """
 CACHE, PSEUDO_ROOT = ["--forget", "cache"], ["--forget", "pseudo-root"]
 SIZED = ["--forget", "cache,size=900000"]
@@ -125,8 +125,15 @@ def check_a_long_trail_gets_the_memory_of_the_store(t):
         t.skip("the parts of the budget are too large")
     answer = t.check(*deep(t, 400000, 350000), *CACHE, status=1)
     assert answer["states"]["forgotten"] > 0 and answer["error"]["length"] == 350001, answer["error"]
-    done = t.run("check", *deep(t, 600000, 600000), *CACHE, status=1)
+
+
+@huge
+def check_a_trail_without_memory_waits_for_the_next_job(t):
+    words = [*deep(t, 700000, 600000), *CACHE, "--keep-going"]
+    done = t.run("check", *words, "--checkpoint", "c,0.1", "--max-visits", "1350000", status=1)
     assert "(no counterexample: it needs more --memory)" in done.stdout, done.stdout
+    words[words.index("--memory") + 1] = "100M"
+    assert t.check(*words, "--resume", "c", status=1)["error"]["length"] == 600001
 
 
 def reach(t, *words):

@@ -133,7 +133,7 @@ static void put_head(struct checkpoint *c, struct sink *sink) {
   sink_put_number(sink, n);
   sink_put(sink, c->options, n);
   sink_put_number(sink, text_hash(c->options));
-  c->put_job(c->job, sink);
+  c->put_job(c->context, sink);
   if (c->searched == NULL)
     return;
   sink_put_number(sink, c->shape->model_hash);

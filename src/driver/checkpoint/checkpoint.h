@@ -48,8 +48,8 @@ struct checkpoint {
   bool has_readings;          /* its stage.has_readings */
   uint64_t resumed_memory;    /* its stage.c_memory */
   uint32_t partitions;        /* of the resumed search; 0: it is sequential */
-  void (*put_job)(void *job, struct sink *); /* saves the caller's other progress */
-  void *job;
+  void (*put_job)(void *context, struct sink *); /* saves the caller's other progress */
+  void *context;
   double last;                  /* when the last file was written, or the command began */
   const char *options;          /* those that affect the search, as text */
   const struct options *typed;  /* the command line */

@@ -6,7 +6,7 @@
 
 struct job_costs {
   struct outcome_totals totals;
-  uint64_t cost;
+  uint64_t cost; /* as search_cost() estimates it, with the work of the symbolic engine */
 };
 
 #endif

@@ -1,5 +1,5 @@
 /* job_audit.c - audits each reduced search before its result is believed, and withdraws the
- * reductions whose facts fail. See job.h.
+ * reductions whose facts fail. See job.h and state.h.
  *
  * A counterexample needs no audit, since it is replayed in the unreduced model. A fact belongs
  * to the model and not to one search, so its failure also reopens the tasks that were verified

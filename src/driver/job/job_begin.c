@@ -1,5 +1,5 @@
 /* job_begin.c - opens an attempt: chooses the variant of the model and the methods for a task's
- * first search, main search or probe. See job.h. */
+ * first search, main search or probe. See job.h and state.h. */
 #include "driver/job/state.h"
 
 #include "driver/plan/scale.h"

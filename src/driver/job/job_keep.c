@@ -1,5 +1,5 @@
 /* job_keep.c - keeps the attempt that answers a task, and publishes its counterexample. See
- * job.h. */
+ * job.h and state.h. */
 #include "driver/job/state.h"
 
 #include "driver/attempt/judge.h"

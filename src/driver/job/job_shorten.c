@@ -1,4 +1,4 @@
-/* job_shorten.c - shortens a counterexample beyond what its search can do. See job.h.
+/* job_shorten.c - shortens a counterexample beyond what its search can do. See state.h.
  *
  * A search shortens its trail within its own variant (search/shorten/shorten.c). That has two
  * gaps. It only looks near the trail, so a shorter one is sought breadth-first from the start:

@@ -149,7 +149,7 @@ bool runner_run(struct scheduler *sched) {
   job_open(sched->job);
   cpu_open(&sched->cpu);
   sched->checkpoint->put_job = job_file_put;
-  sched->checkpoint->job = sched->sets;
+  sched->checkpoint->context = sched->sets;
   if (sched->checkpoint->resume != NULL)
     resume(sched);
   if (job_file_omits_last(sched->job) && !sched->plan->o->value[OPTION_QUIET].given)

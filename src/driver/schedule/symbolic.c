@@ -1,9 +1,9 @@
 /* symbolic.c - the symbolic engine, as an activity.
  *
  * With --engine symbolic it runs first, and to its end. Under the plan it starts once the
- * explicit searches have proved the model large. It then keeps cores until it has answered or
- * given up, or runs in the leader's pauses if there is only one. symbolic/state.h has the
- * diagram of its states, which only enter() changes.
+ * explicit searches have proved the model large, or at once if a checkpoint has its work. It
+ * then keeps cores until it has answered or given up, or runs in the leader's pauses if there
+ * is only one. symbolic/state.h has the diagram of its states, which only enter() changes.
  */
 #include "driver/plan/scale.h"
 #include "driver/schedule/activity.h"

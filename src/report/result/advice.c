@@ -252,7 +252,8 @@ static void advise_on_time(const struct outcome *run, struct advice *a) {
   const bool has_checkpoint = run->search->checkpoint.write != NULL;
   if (run->plan != NULL && run->plan->favours_sets) {
     begin_option(a, true);
-    fputs("--engine symbolic, which was far ahead and would get all the time", a->out);
+    fprintf(a->out, "--engine symbolic, which %s and would get all the time",
+            run->plan->covers_all ? "has found all states" : "was far ahead");
   }
   add_option(a, true, run->checkpoints.written > 0 ? "--resume" : "more --time");
   add_option(a, !has_checkpoint && run->n_answers == 0 && run->n_runs < 2,

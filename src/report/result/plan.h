@@ -34,6 +34,7 @@ struct plan_report {
   /* The states that the symbolic engine had found when it ended without an answer; or NULL. */
   const char *covered;
   uint64_t n_covered;
+  bool covers_all;
   bool favours_sets; /* they were all, or far more than the explicit search has reached */
   bool has_trail, is_shortest;
   const struct plan_obstacle *obstacle;

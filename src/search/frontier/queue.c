@@ -135,8 +135,10 @@ static bool has_file(const struct queue *q) {
 
 /* False if the disk has failed, now or for an earlier block that is still in the list. */
 static bool flush_last(struct queue *q) {
+  if (q->first->next != q->last)
+    return false;
   const uint8_t *from = items_of(q->last) + q->second_read;
-  if (q->first->next != q->last || !disk_append(&q->file, from, (size_t)(q->write - from)))
+  if (!disk_append(&q->file, from, (size_t)(q->write - from)))
     return false;
   q->write = items_of(q->last);
   q->second_read = 0;
