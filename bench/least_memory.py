@@ -3,7 +3,7 @@
 
     bench/least_memory.py [--cairn PROGRAM] [--jobs N] [--tsv FILE] [--folder FOLDER] [MODEL...]
 
-It takes about two hours of CPU time. With --folder, the runs of a program are kept there, so that an interrupted
+It takes over two hours of CPU time. With --folder, the runs of a program are kept there, so that an interrupted
 benchmark continues.
 """
 import argparse
@@ -42,6 +42,7 @@ MODELS = {
     "elevator": Model("promela/field/learning/elevator.pml", 8_075_957),
     "leader": Model("promela/spin/LTL/leader.pml", 5_422_354),
     "schedulers": Model("schedulers 19", 10_485_761),
+    "database": Model("database 12", 2_125_766),
 }
 
 # The options that each method is tried with. A later choice counts only if it needs less memory.
