@@ -245,7 +245,14 @@ def least_memory_options(_: Results) -> str:
 def headlines(results: Results) -> str:
     small, proofs = results.rows("time-to-verdict"), results.rows("plan", verdict="verified")
     read, refused = hard_checks(results, False), hard_checks(results, True)
-    return table(["From the model's text to the answer, compilation included", "Cairn", "Spin"], [
+    on_memory = Results(results.folder, "full-memory")  # the page that its row links to names that run
+    ways = max(full_memory_ways(on_memory, "ma").values(), key=lambda model: int(model["small"]["states"]))
+    spins = max(int(ways[way]["states"]) for way in ("collapse", "ma"))
+    return table(["", "Cairn", "Spin"], [
+        ["[States of one large model](docs/benchmarks/full-memory.md#compared-with-spins-compression) "
+         "searched in 16 MiB of memory",
+         f"{'all ' * (ways['small']['complete'] == '1')}{int(ways['small']['states']):,}, "
+         f"with {int(ways['small']['disk']) / 2**20:.0f} MiB on disk", f"{spins:,}"],
         [f"[{len(small)} small models]({PAGE}#time-to-a-verdict), median time",
          *(f"{short(1000 * median(column(small, key)))} ms" for key in ("cairn_wall_s", "spin_wall_s"))],
         [f"[{len(proofs)} proofs on medium models]({PAGE}#the-automatic-plan), relative time on one core",
