@@ -183,8 +183,10 @@ def check_pseudo_root_caches_breadth_first_when_memory_is_short(t):
     t.file("m.dve", """int x, y, z; process P { state s; init s; trans
         s -> s { guard y == 0 && x < 20000; effect x = x + 1; }, s -> s { guard y < 100; effect y = y + 1; },
         s -> s { guard z == 1; effect z = 0; }, s -> s { guard x * y == 20011; effect z = 1; }; } system async;""")
-    got = t.check("--forget", "pseudo-root", "--memory", t.room(19), "--compiler", "tcc", "m.dve")["states"]
-    assert got["visited"] == 20001 * 101 > got["peak_stored"], got
+    for store, mib in ("full", 19), ("auto", 7):
+        got = t.check("--forget", "pseudo-root", "--store", store, "--memory", t.room(mib), "--compiler", "tcc",
+                      "--disk-folder", ".", "m.dve")["states"]
+        assert got["visited"] == 20001 * 101 > got["peak_stored"], (store, got)
 
 
 @large
@@ -219,6 +221,9 @@ def check_a_want_of_memory_comes_with_advice(t):
                    for e in estimates.values()), (words, estimates, found)
         advice = done.stdout[done.stdout.index("advice  "):]
         advice = re.sub(r"P\d\.n has taken at least .*; bound it\n(?: +\(for a clock .*\n)? +or ", "", advice, count=1)
+        if "--forget" in words:
+            assert "the plain command, without --forget" in advice, advice
+            advice = advice.replace("without --forget", "")
         assert "more --memory\n" in advice and "--forget" not in advice and "lossy" not in advice, (words, advice)
         assert "--reduce" not in advice, (words, advice)
         assert "--store auto" in advice or words != ["--store", "full"], advice

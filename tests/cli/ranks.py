@@ -200,7 +200,9 @@ def check_ranks_go_on_with_sorted_runs(t):
     for answer in check(t, 3, "m.dve", "--resume", "c"), t.check("m.dve", "--resume", "c", "--threads", "2"):
         expect_all(answer, 7)
         assert answer["store_in_use"] == "sorted", answer
-    assert "(--disk)" in check(t, 2, *words, "--disk", "40K", status=3)["reason"]
+    answer = check(t, 2, *words, "--disk", "40K")  # the runs that the disk does not take stay in memory
+    expect_all(answer, 7)
+    assert 0 < answer["memory"]["disk"] <= 40 << 10, answer["memory"]
 
 
 def check_memory(t):

@@ -244,7 +244,9 @@ def check_the_time_limit(t):
 
 @large
 def check_one_core_is_shared_and_the_advice_names_the_engine_that_leads(t):
-    t.environment.update(CAIRN_CLOCK="work", CAIRN_CPUS="1")
+    """The engine shares with the main search, so the events of the other searches are left out."""
+    t.environment.update(CAIRN_CLOCK="work", CAIRN_CPUS="1",
+                         CAIRN_WITHOUT="plain,probe,reversed_probe,random_probe,short_probes,clock_probe")
     t.file("m.pml", "byte a[5]; active [5] proctype A() {\n"
            "  do :: a[_pid] = (a[_pid] * 2 + a[(_pid + 1) % 5] * 4 + a[(_pid + 3) % 5] + 1) % 13;"
            " assert(a[0] < 13) od }\n" + dials(11))

@@ -292,19 +292,14 @@ static void borrow_cores(struct scheduler *sched) {
   }
 }
 
-/* The work counts against the engine's account, so that the rounds do not grant it again. */
 static void catch_up_with_leader(struct scheduler *sched) {
-  const uint64_t before = sched->costs->cost;
   while (is_under_way(sched->sets) && !stop_is_due(sched->stop)) {
     const uint64_t due = sched->timing.leaders_cost / SYMBOLIC_WORK_COST;
     const uint64_t done = symbolic_progress(sched->sets->engine).sets.work;
     if (done + MIN_SLICE > due)
-      break;
+      return;
     work_for(sched, due - done);
   }
-  uint64_t *spent = &sched->tasks->at[0].effort.spent[JOB_SYMBOLIC];
-  if (*spent != ACTIVITY_ENDED)
-    *spent += sched->costs->cost - before;
 }
 
 /* What the engine and a leader owe each other. */
