@@ -244,15 +244,13 @@ def check_the_time_limit(t):
 
 @large
 def check_one_core_is_shared_and_the_advice_names_the_engine_that_leads(t):
-    """The engine shares with the main search, so the events of the other searches are left out."""
-    t.environment.update(CAIRN_CLOCK="work", CAIRN_CPUS="1",
-                         CAIRN_WITHOUT="plain,probe,reversed_probe,random_probe,short_probes,clock_probe")
+    t.environment.update(CAIRN_CLOCK="work", CAIRN_CPUS="1")
     t.file("m.pml", "byte a[5]; active [5] proctype A() {\n"
            "  do :: a[_pid] = (a[_pid] * 2 + a[(_pid + 1) % 5] * 4 + a[(_pid + 3) % 5] + 1) % 13;"
            " assert(a[0] < 13) od }\n" + dials(11))
     whole = t.check("m.pml")
-    # An event of a large search takes about as long as two units of the engine's work.
-    assert 0.3 < whole["totals"]["events"] / whole["sets"]["work"] < 0.7, (whole["totals"], whole["sets"])
+    alone = t.check("m.pml", *SETS)
+    assert 1.5 < whole["totals"]["seconds"] / alone["totals"]["seconds"] < 2.5, (whole["totals"], alone["totals"])
     limit = ["--time", f"{0.8 * whole['totals']['seconds']:.1f}"]
     out = t.run("check", "m.pml", *limit, "--json", "a.json", status=3).stdout
     answer = json.loads((t.folder / "a.json").read_text())
