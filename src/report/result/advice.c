@@ -194,7 +194,7 @@ static void advise_other_store(const struct outcome *run, struct advice *a) {
   const struct search_result *r = run->result;
   const struct search_options *o = run->search;
   const bool is_resumed = o->checkpoint.resume != NULL;
-  const char *option = NULL;
+  const char *option;
   if (o->store.migrates && o->forget.cache_size == 0 && !is_resumed)
     return;
   if (search_needs_full_store(r, run->shape))
@@ -203,8 +203,10 @@ static void advise_other_store(const struct outcome *run, struct advice *a) {
            r->stats.memory.store.reserved > growing_bytes(&r->stats.memory) / 2)
     option = o->store.migrates && o->forget.cache_size > 0 ? "--forget without size="
                                                            : "--store tree";
-  add_option(a, option != NULL, option);
-  if (option != NULL && is_resumed)
+  else
+    return;
+  add_option(a, true, option);
+  if (is_resumed)
     fputs(" in a new search", a->out);
 }
 
