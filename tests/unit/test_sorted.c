@@ -192,8 +192,11 @@ static uint32_t fail_each_allocation(const struct graph *g, uint32_t partitions)
     assert_int_equal(budget_used_all(s.budget), base);
     budget_close(s.budget);
   }
-  /* Only the trail, and the coordinator's list of levels, cannot do without their memory. */
-  assert_in_range(lost, 1, partitions == 0 ? 1 : 15);
+  /* Only the coordinator's trail and its list of levels cannot do without their memory. */
+  if (partitions == 0)
+    assert_int_equal(lost, 0);
+  else
+    assert_in_range(lost, 1, 15);
   return sorted;
 }
 
