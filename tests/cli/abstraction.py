@@ -63,6 +63,14 @@ def check_a_probe_follows_a_clock(t):
 
 
 @large
+def check_the_memory_of_the_symbolic_engine_does_not_end_that_probe(t):
+    model = str(INPUTS / "deadlock-after-a-long-clock.pml")
+    t.environment["CAIRN_CPUS"] = "2"
+    answer = t.check(model, "--trail", "/dev/null", "--memory", "1G", status=1)
+    assert answer["error"]["length"] == 1600001 and answer["totals"]["events"] < 3e6, answer["totals"]
+
+
+@large
 def check_a_narrow_leader_follows_a_clock_itself(t):
     t.file("m.pml", "int x; init { do :: d_step { x < 400000 -> x++ } :: else -> break od; assert(x > 0) }\n")
     plan = t.check("m.pml", "--engine", "explicit", "--plan", "auto")["plan"]

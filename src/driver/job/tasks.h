@@ -63,6 +63,9 @@ struct job_tasks {
   const struct job_stop *stop;
   const struct job_settings *settings;
   struct variants *variants; /* that the attempts search */
+  /* Set by the session: the symbolic engine's share of the budget, or NULL while it has none.
+   */
+  const struct budget *sets_budget;
   /* Set by tasks_init() and later calls. */
   struct job_task *at; /* one for each task of the plan */
   uint32_t n_done, n_witnesses;

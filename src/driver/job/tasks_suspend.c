@@ -4,6 +4,9 @@
  * them, so that it can continue. That memory is only borrowed. It is returned once a quarter of
  * the budget is in use, well before a search begins to economise, which it does at half. The
  * budget is examined at fixed amounts of work, so equal runs return it at the same point.
+ *
+ * The symbolic engine's memory counts only towards that half. The engine grows fastest on a
+ * long clock, where a suspended probe is the search most likely to answer.
  */
 #include "driver/job/tasks.h"
 
@@ -17,9 +20,10 @@ enum {
 
 bool tasks_may_suspend(const struct job_tasks *tasks) {
   const struct budget *budget = tasks->plan->loaded->budget;
-  const uint64_t limit = budget_limit(budget);
-  return !tasks->settings->suspends_none &&
-         budget_left_nominal(budget) >= limit - limit / SUSPEND_PART;
+  const uint64_t limit = budget_limit(budget), used = limit - budget_left_nominal(budget);
+  const uint64_t of_sets = tasks->sets_budget != NULL ? budget_used_all(tasks->sets_budget) : 0;
+  return !tasks->settings->suspends_none && used <= limit / 2 &&
+         used <= limit / SUSPEND_PART + of_sets;
 }
 
 uint64_t tasks_suspended_bytes(const struct job_tasks *tasks) {

@@ -3,8 +3,8 @@
  * Each search has a view of the budget that is set apart while the entry exists. So neither its
  * decisions nor the leader's depend on how far the other has got. Memory is governed so:
  *
- * - No entry is added once a quarter of the budget is in use (tasks_may_suspend()). The next
- *   planned pause then collects all, and frees the suspended searches.
+ * - No entry is added once memory is short (tasks_may_suspend()). The next planned pause then
+ *   collects all, and frees the suspended searches.
  * - An entry has the part that hand_over() gives it. If that runs out, the slice is repeated in
  *   the pause, where the later ones of its row and task run too (slices.c).
  */

@@ -462,6 +462,7 @@ static bool open_engine(struct job_sets *sets) {
     symbolic_set_cores(sets->engine, plan->threads.n);
   sets->session = s;
   sets->reporter->engine = sets->engine;
+  sets->tasks->sets_budget = symbolic_budget(sets->engine);
   sets->costs->totals.searches++;
   return true;
 }
@@ -481,6 +482,7 @@ bool session_open(struct job_sets *sets) {
 void session_close(struct job_sets *sets) {
   if (sets->engine == NULL)
     return;
+  sets->tasks->sets_budget = NULL;
   symbolic_close(sets->engine);
   if (sets->session->has_result)
     search_result_free(&sets->session->result);

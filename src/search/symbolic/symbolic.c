@@ -268,6 +268,10 @@ struct symbolic_cpu symbolic_cpu(struct symbolic *s) {
   return cpu;
 }
 
+const struct budget *symbolic_budget(const struct symbolic *s) {
+  return s->race.budget;
+}
+
 struct symbolic_report *symbolic_report(struct symbolic *s) {
   return &s->race.report;
 }

@@ -61,6 +61,8 @@ struct symbolic_cpu {
   double all, busiest;
 };
 struct symbolic_cpu symbolic_cpu(struct symbolic *);
+/* Its share of the budget, which is closed with it. */
+const struct budget *symbolic_budget(const struct symbolic *);
 
 /* The next two are valid while it is not running. */
 struct symbolic_report *symbolic_report(struct symbolic *);
