@@ -9,6 +9,7 @@
 #include "lang/pnml/unfold.h"
 #include "lang/pnml/workflow.h"
 
+#include "base/system/system.h"
 #include "net/model.h"
 
 #include <ctype.h>
@@ -119,6 +120,11 @@ static void read_expressions(struct net_scope *scope, struct net_options *option
 static struct ts *pnml_open(struct arena *arena, struct diag *diag, const struct source *source,
                             const struct language_options *lang_options,
                             const struct language_expression *expression, uint32_t n) {
+  if (SYSTEM_IS_BROWSER) { /* which lets the linker leave the rest out */
+    diag_error(diag, (struct span){source, 0, 0},
+               "the browser cannot read Petri nets: " SYSTEM_BROWSER_HINT);
+    return NULL;
+  }
   struct symmetric_net *coloured = symmetric_read(arena, diag, source);
   if (coloured == NULL ||
       !workflow_complete(coloured, is_workflow(lang_options, expression, n), diag))

@@ -1,15 +1,10 @@
 /* xml_none.c - replaces xml.c in a build without libxml2. */
 #include "lang/pnml/xml.h"
 
-#include "base/system/system.h"
-
 struct xml_node *xml_read(struct arena *arena, struct diag *diag, const struct source *source) {
   (void)arena;
-  diag_error(
-      diag, (struct span){source, 0, 0},
-      SYSTEM_IS_BROWSER
-          ? "the browser cannot read Petri nets: " SYSTEM_BROWSER_HINT
-          : "this program was built without libxml2, and cannot read XML: install libxml2 "
-            "(Debian: libxml2-dev) and build it again");
+  diag_error(diag, (struct span){source, 0, 0},
+             "this program was built without libxml2, and cannot read XML: install libxml2 "
+             "(Debian: libxml2-dev) and build it again");
   return NULL;
 }
