@@ -5,6 +5,7 @@
 #include "cli/help/combinations.h"
 #include "cli/help/help.h"
 #include "cli/mutate/campaign.h"
+#include "driver/output/target.h"
 #include "options/spin_words.h"
 
 #include "base/exit_status.h"
@@ -128,8 +129,8 @@ int main(int argc, char **argv) {
   }
   int status;
   const bool all = !spin_words_is_link(argc, argv) && rewrite_help(argc, argv);
-  const bool ok =
-      spin_words_take(&options, argc, argv) || options_parse(&options, argc, argv, buffer);
+  const bool ok = spin_words_take(&options, argc, argv) ||
+                  target_parse_options(&options, argc, argv, buffer);
   fit_terminal(&options);
   options.messages = stderr;
   if (!SYSTEM_IS_BROWSER && options.command != COMMAND_LSP && options.command != COMMAND_DAP)

@@ -8,6 +8,8 @@
  */
 #include "library/library.h"
 
+#include "driver/output/target.h"
+
 #include "base/clock.h"
 #include "lang/lang.h"
 
@@ -188,7 +190,7 @@ static int validate_options(struct cairn *c) {
   int status = 0;
   if (o == NULL)
     status = library_fail(c, "out of memory");
-  else if (!options_parse(o, line.argc, line.argv, line.option_buffer))
+  else if (!target_parse_options(o, line.argc, line.argv, line.option_buffer))
     status = library_fail(c, "%s", o->problem);
   else if (has_cli_only_option(c, o))
     status = -1;
@@ -262,8 +264,8 @@ static bool run_check(struct cairn *c, const struct command_line *line) {
   struct options *o = &c->options;
   c->argv = line->argv;
   c->option_buffer = line->option_buffer;
-  options_parse(o, line->argc, line->argv,
-                line->option_buffer); /* the driver reports any error */
+  target_parse_options(o, line->argc, line->argv,
+                       line->option_buffer); /* the driver reports any error */
   c->messages = open_memstream(&c->output[LIBRARY_MESSAGES], &c->message_bytes);
   if (c->messages == NULL)
     return false;

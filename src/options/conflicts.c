@@ -5,28 +5,9 @@
  */
 #include "options/options.h"
 
-#include "base/source.h"
-
 #include <string.h>
 
 /* ---- files ---- */
-
-/* The options that name an output file, or "-" for standard output. */
-static const enum option output_options[] = {
-    OPTION_TRAIL, OPTION_JSON, OPTION_OUTPUT, OPTION_RESULTS,       OPTION_CHART,
-    OPTION_SVG,   OPTION_HTML, OPTION_JUNIT,  OPTION_WRITE_BASELINE};
-
-/* No two outputs may name the same file. */
-static bool check_targets(struct options *o) {
-  for (uint32_t i = 0; i < sizeof output_options / sizeof output_options[0]; i++)
-    for (uint32_t k = i + 1; k < sizeof output_options / sizeof output_options[0]; k++)
-      if (o->value[output_options[i]].given && o->value[output_options[k]].given &&
-          source_same_file(o->value[output_options[i]].text, o->value[output_options[k]].text))
-        return options_fail(o, "--%s and --%s name the same file",
-                            options_entry(output_options[i])->name,
-                            options_entry(output_options[k])->name);
-  return true;
-}
 
 /* Options that print to standard output conflict with an output file that is sent there.
  * --quiet prints only with `sim` and `trail`. */
@@ -44,10 +25,8 @@ static bool check_stdout(struct options *o) {
   return true;
 }
 
-/* Outputs must not overwrite each other or the input, and standard input has only one
- * reader. */
+/* Some outputs need a file, and standard input has only one reader. */
 static bool check_files(struct options *o) {
-  const bool has_models = o->command == COMMAND_CHECK || o->command == COMMAND_TEST;
   const bool has_logs = o->command == COMMAND_CONFORM;
   if (options_to_stdout(o, OPTION_TRAIL))
     return options_fail(
@@ -59,17 +38,8 @@ static bool check_files(struct options *o) {
   if (o->command == COMMAND_MUTATE && o->value[OPTION_OUTPUT].given &&
       !o->value[OPTION_MUTANT].given)
     return options_fail(o, "--output writes one mutant: name it with --mutant N");
-  if (!check_targets(o) || !check_stdout(o))
+  if (!check_stdout(o))
     return false;
-  for (uint32_t i = 0; i < sizeof output_options / sizeof output_options[0]; i++)
-    for (uint32_t k = 0; k < o->n_operands && (k == 0 || has_models || has_logs); k++)
-      if (o->value[output_options[i]].given && !options_to_stdout(o, output_options[i]) &&
-          source_same_file(o->value[output_options[i]].text, options_operand(o, k)))
-        return options_fail(o, "--%s names the %s itself",
-                            options_entry(output_options[i])->name,
-                            o->command == COMMAND_BENCH ? "suite"
-                            : has_logs && k > 0         ? "log"
-                                                        : "model");
   uint32_t n_piped = 0;
   for (uint32_t k = 0; k < o->n_operands && (o->command == COMMAND_TRAIL || has_logs); k++)
     if (strcmp(options_operand(o, k), "-") == 0)

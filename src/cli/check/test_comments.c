@@ -9,6 +9,7 @@
 
 #include "cli/check/sizes.h"
 #include "cli/fences/fences.h"
+#include "driver/output/target.h"
 #include "options/shell_quote.h"
 
 #include "base/source.h"
@@ -144,7 +145,8 @@ static struct options *parse(struct arena *arena, const char *program, struct wo
     add_word(arena, &all, words.at[i]);
   add_word(arena, &all,
            *path == '-' && path[1] != '\0' ? arena_printf(arena, "./%s", path) : path);
-  options_parse(o, (int)all.n, all.at, ARENA_ARRAY(arena, all.n + 1, struct option_given));
+  target_parse_options(o, (int)all.n, all.at,
+                       ARENA_ARRAY(arena, all.n + 1, struct option_given));
   return o;
 }
 

@@ -9,6 +9,7 @@
 #include "cli/editor/places.h"
 #include "cli/editor/rpc.h"
 #include "cli/editor/view.h"
+#include "driver/output/target.h"
 
 #include "base/exit_status.h"
 
@@ -346,7 +347,7 @@ static void run_command(struct adapter *a, const json_t *words) {
         (argv[i] = (char *)(uintptr_t)json_string_value(json_array_get(words, i))) != NULL;
   if (!are_strings) {
     fputs("error: the model, the trail and the arguments must be strings\n", a->messages);
-  } else if (!options_parse(&o, (int)n, argv, given)) {
+  } else if (!target_parse_options(&o, (int)n, argv, given)) {
     fprintf(a->messages, "error: %s\n", o.problem);
   } else if (!o.wants_help) {
     o.messages = a->messages;

@@ -3,6 +3,7 @@
 
 #include "cli/check/batch.h"
 #include "cli/editor/places.h"
+#include "driver/output/target.h"
 
 #include "base/clock.h"
 #include "base/phase.h"
@@ -229,7 +230,7 @@ bool workspace_command(const struct workspace *w, const struct document *d, stru
   for (size_t i = 0; more != NULL && i < 2 && more[i] != NULL; i++)
     argv[argc++] = arena_printf(arena, "%s", more[i]);
   struct options *o = &c->options;
-  if (!options_parse(o, argc, argv, ARENA_ARRAY(arena, most, struct option_given)))
+  if (!target_parse_options(o, argc, argv, ARENA_ARRAY(arena, most, struct option_given)))
     return false;
   o->operand[0] = d->path;
   o->messages = stderr;

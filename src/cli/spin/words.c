@@ -2,6 +2,7 @@
  * Spin's flags gave, and parses them into options like a user's. */
 #include "cli/spin/spin.h"
 
+#include "driver/output/target.h"
 #include "options/errors.h"
 
 #include <stdlib.h>
@@ -38,7 +39,7 @@ struct options *spin_options(struct spin *s, struct spin_words words, const char
   char **argv = ARENA_ARRAY(s->arena, n + 1, char *);
   for (uint32_t i = 0; i < n; i++)
     argv[i] = arena_printf(s->arena, "%s", i < words.n ? words.at[i] : operand[i - words.n]);
-  if (!options_parse(o, (int)n, argv, ARENA_ARRAY(s->arena, n, struct option_given))) {
+  if (!target_parse_options(o, (int)n, argv, ARENA_ARRAY(s->arena, n, struct option_given))) {
     fail_with(SPIN_FAILED, "%s", o->problem);
     return NULL;
   }

@@ -10,6 +10,70 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* ---- one file under two names ---- */
+
+/* True, with a message in `why`, if two targets, or a target and the resumed file, are the same
+ * file. A checkpoint may replace the resumed one, and its "-" is not standard output. */
+static bool clashes(const struct target *target, uint32_t n, const char *resume, char *why) {
+  for (uint32_t i = 0; i < n; i++) {
+    const char *path = target[i].path, *name = options_entry(target[i].option)->name;
+    if (path == NULL)
+      continue;
+    const bool is_stdout = strcmp(path, "-") == 0;
+    if (resume != NULL && !is_stdout && target[i].option != OPTION_CHECKPOINT &&
+        source_same_file(path, resume)) {
+      snprintf(why, TARGET_MESSAGE_SIZE, "--%s and --resume name the same file", name);
+      return true;
+    }
+    for (uint32_t k = i + 1; k < n; k++)
+      if (target[k].path != NULL && source_same_file(path, target[k].path) &&
+          !(is_stdout && target[k].option == OPTION_CHECKPOINT)) {
+        snprintf(why, TARGET_MESSAGE_SIZE, "--%s and --%s name the same file", name,
+                 options_entry(target[k].option)->name);
+        return true;
+      }
+  }
+  return false;
+}
+
+/* What the command reads from this file if it is an operand, such as "model"; or NULL. */
+static const char *operand_at(const struct options *o, const char *path) {
+  const bool has_models = o->command == COMMAND_CHECK || o->command == COMMAND_TEST;
+  const bool has_logs = o->command == COMMAND_CONFORM;
+  if (strcmp(path, "-") == 0)
+    return NULL;
+  for (uint32_t k = 0; k < o->n_operands && (k == 0 || has_models || has_logs); k++)
+    if (source_same_file(path, options_operand(o, k)))
+      return o->command == COMMAND_BENCH ? "suite" : has_logs && k > 0 ? "log" : "model";
+  return NULL;
+}
+
+static bool check_names(struct options *o) {
+  static const enum option output[] = {OPTION_TRAIL,   OPTION_JSON,  OPTION_OUTPUT,
+                                       OPTION_RESULTS, OPTION_CHART, OPTION_SVG,
+                                       OPTION_HTML,    OPTION_JUNIT, OPTION_WRITE_BASELINE};
+  struct target target[sizeof output / sizeof *output];
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < sizeof output / sizeof *output; i++)
+    if (o->value[output[i]].given)
+      target[n++] = (struct target){.option = output[i], .path = o->value[output[i]].text};
+  char why[TARGET_MESSAGE_SIZE];
+  if (clashes(target, n, NULL, why))
+    return options_fail(o, "%s", why);
+  for (uint32_t i = 0; i < n; i++) {
+    const char *operand = operand_at(o, target[i].path);
+    if (operand != NULL)
+      return options_fail(o, "--%s names the %s itself", options_entry(target[i].option)->name,
+                          operand);
+  }
+  return true;
+}
+
+bool target_parse_options(struct options *o, int argc, char **argv,
+                          struct option_given *buffer) {
+  return options_parse(o, argc, argv, buffer) && (o->wants_help || check_names(o));
+}
+
 /* ---- commands that read their model themselves ---- */
 
 bool target_refused(const struct target *target, struct arena *arena, char *why) {
@@ -39,28 +103,6 @@ bool target_refused_by_model(const struct target *target, const struct loaded *l
   if (target->force && l->is_parsed)
     headers_read(l);
   return target_refused(target, l->arena, why);
-}
-
-/* True, with a message in `why`, if two targets, or a target and the resumed file, are the same
- * file. A checkpoint may replace the resumed one. */
-static bool clashes(const struct target *target, uint32_t n, const char *resume, char *why) {
-  for (uint32_t i = 0; i < n; i++) {
-    const char *path = target[i].path, *name = options_entry(target[i].option)->name;
-    if (path == NULL || strcmp(path, "-") == 0)
-      continue;
-    if (resume != NULL && target[i].option != OPTION_CHECKPOINT &&
-        source_same_file(path, resume)) {
-      snprintf(why, TARGET_MESSAGE_SIZE, "--%s and --resume name the same file", name);
-      return true;
-    }
-    for (uint32_t k = i + 1; k < n; k++)
-      if (target[k].path != NULL && source_same_file(path, target[k].path)) {
-        snprintf(why, TARGET_MESSAGE_SIZE, "--%s and --%s name the same file", name,
-                 options_entry(target[k].option)->name);
-        return true;
-      }
-  }
-  return false;
 }
 
 bool target_any_refused(const struct target *target, uint32_t n, const struct loaded *l,

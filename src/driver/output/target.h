@@ -6,8 +6,7 @@
  *    wrote, or --force is given.
  *  - --force counts only where the inputs are known.
  *
- * The functions differ in how the command knows its inputs. Before any of them, the parser of
- * options rejects a command line that names one file twice (options/conflicts.c).
+ * The functions differ in how the command knows its inputs.
  */
 #ifndef CAIRN_DRIVER_OUTPUT_TARGET_H
 #define CAIRN_DRIVER_OUTPUT_TARGET_H
@@ -26,6 +25,12 @@ struct target {
 };
 
 enum { TARGET_MESSAGE_SIZE = 600 };
+
+/* ---- before anything is read ---- */
+
+/* options_parse() for a command line that comes from a user. It also fails if an output names
+ * an operand or another output. */
+bool target_parse_options(struct options *, int argc, char **argv, struct option_given *buffer);
 
 /* ---- commands that read their model themselves ---- */
 
