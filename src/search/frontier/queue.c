@@ -5,6 +5,7 @@
  */
 #include "search/frontier/queue.h"
 
+#include "base/bits.h"
 #include "base/prefetch.h"
 
 #include <assert.h>
@@ -145,17 +146,13 @@ static bool flush_last(struct queue *q) {
   return true;
 }
 
-static size_t at_most(uint64_t bytes, size_t room) {
-  return bytes < room ? (size_t)bytes : room;
-}
-
 /* Moves items from the blocks after the first to `to`, up to `limit`. Returns their end. */
 static uint8_t *take_from_later_blocks(struct queue *q, uint8_t *to, const uint8_t *limit) {
   for (;;) {
     struct queue_block *second = q->first->next;
     const uint8_t *from = items_of(second) + q->second_read;
     const uint8_t *end = second == q->last ? q->write : second->end;
-    const size_t n = at_most((uint64_t)(end - from), (size_t)(limit - to));
+    const size_t n = bits_min((uint64_t)(end - from), (size_t)(limit - to));
     memcpy(to, from, n);
     to += n;
     q->second_read += n;
@@ -174,7 +171,7 @@ static void refill(struct queue *q) {
   size_t n = (size_t)(q->first->end - q->read);
   q->read = memmove(to, q->read, n);
   to += n;
-  n = at_most(q->file.size - q->file_read, (size_t)(limit - to));
+  n = bits_min(q->file.size - q->file_read, (size_t)(limit - to));
   disk_read(&q->file, q->file_read, to, n);
   disk_discard(&q->file, q->file_read += n);
   q->first->end = take_from_later_blocks(q, to + n, limit);

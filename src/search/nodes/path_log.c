@@ -7,6 +7,7 @@
 #include "search/nodes/path_log.h"
 
 #include "base/array.h"
+#include "base/bits.h"
 #include "base/varint.h"
 
 #include <string.h>
@@ -37,13 +38,9 @@ static bool append(struct path_log *log, const uint8_t *bytes, size_t n) {
   return true;
 }
 
-static size_t at_most(uint64_t bytes, size_t most) {
-  return bytes < most ? (size_t)bytes : most;
-}
-
 static void read_bytes(const struct path_log *log, uint64_t position, uint8_t *to, size_t n) {
   const uint64_t size = log->file.size;
-  const size_t in_file = position < size ? at_most(size - position, n) : 0;
+  const size_t in_file = position < size ? bits_min(size - position, n) : 0;
   disk_read(&log->file, position, to, in_file);
   if (n > in_file)
     memcpy(to + in_file, log->tail + (position + in_file - size), n - in_file);
@@ -63,7 +60,7 @@ bool path_log_add(struct path_log *log, struct path_log_entry entry) {
 struct path_log_entry path_log_get(const struct path_log *log, uint64_t position) {
   uint8_t bytes[MAX_ENTRY + 3] = {0}; /* the zeros end all numbers of a damaged entry */
   if (position < path_log_end(log))
-    read_bytes(log, position, bytes, at_most(path_log_end(log) - position, MAX_ENTRY));
+    read_bytes(log, position, bytes, bits_min(path_log_end(log) - position, MAX_ENTRY));
   else
     disk_note_damage(log->file.disk);
   struct path_log_entry entry;
@@ -83,7 +80,7 @@ bool path_log_serialize(struct path_log *log, struct sink *sink) {
   sink_section(sink, "path log");
   sink_pass_number(sink, &size);
   for (uint64_t at = 0; at < size && sink_is_ok(sink); at += sizeof page) {
-    const size_t n = at_most(size - at, sizeof page);
+    const size_t n = bits_min(size - at, sizeof page);
     if (!sink_is_reading(sink))
       read_bytes(log, at, page, n);
     if (log->file.disk->has_lost_data)
