@@ -82,6 +82,11 @@ def check_words_are_checked_in_their_order(t):
     assert answer["sizes"] == ['H="a.h"']
 
 
+def check_sizes_that_are_left_out_name_the_option_to_go_on(t):
+    done = t.run("check", t.file("m.pml", "init { assert(N == 2) }"), "--vary", "N=2..5", status=1)
+    assert done.stdout.endswith("4 sizes: 1 verified, 1 violated, 2 not checked (--vary-all goes on)\n"), done.stdout
+
+
 def check_all_sizes_have_a_row_and_a_trail(t):
     done = t.run("check", t.file("l.pml", LOCKS), "--vary", "LOCK=hasty,careful", "--vary", "N=1..3", "--vary-all",
                  status=1)

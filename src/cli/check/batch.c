@@ -215,7 +215,9 @@ static void print_counts(const struct batch *s) {
     }
   }
   if (s->n < s->n_all)
-    printf("%s%u not checked", mark, s->n_all - s->n);
+    printf("%s%u not checked%s", mark, s->n_all - s->n,
+           s->sizes.n > 0 && !s->o->value[OPTION_VARY_ALL].given ? " (--vary-all goes on)"
+                                                                 : "");
   if (count_vacuous(s) > 0)
     printf("; %u with a vacuous pass", count_vacuous(s));
   if (s->o->value[OPTION_EXPECT].given)
