@@ -48,6 +48,14 @@ def answer(cairn, model, *words):
     return got, ["%s %s: %s" % (model, " ".join(words), w) for w in wrong]
 
 
+def keep_whole_levels(got, full):
+    """`sorted` visits a level in another order, so it meets an error after other counts. Only the levels
+    before the error's must be the same."""
+    whole = full["error"]["length"]
+    if got["level_widths"][:whole] == full["level_widths"][:whole]:
+        got.update({key: full[key] for key in ("states", "events", "levels", "level_widths")})
+
+
 def differences(cairn, model, names, order, asked):
     """What differs from `full`, as sentences."""
     words = ["--order", order, "--claim", "none", *asked]
@@ -67,6 +75,8 @@ def differences(cairn, model, names, order, asked):
             wrong.append("%s: %s, not %s" % (where, got["verdict"], verdict))
         if got["guarantee"] == "exact" and not exact:
             wrong.append("%s: it may miss states, and is called exact" % where)
+        if name == "sorted" and got["error"] and full["error"] and "--keep-going" not in asked:
+            keep_whole_levels(got, full)
         for key in SAME:
             if key == "states" and name in SELDOM:
                 got[key]["peak_open"] = full[key]["peak_open"]
