@@ -633,9 +633,8 @@ const struct rule rules[] = {
      "--ltl []<>x==0 --cycles scc --store compact",
      "--ltl []<>x==0 --cycles ndfs --store compact", false},
     {"threads, numbers", threads_without_numbers,
-     "{threads|ranks} check liveness by OWCTY, which needs a store that numbers its states, "
-     "and "
-     "--store {store} does not",
+     "{threads|ranks} check liveness by --cycles owcty, which needs a store that numbers its "
+     "states, and --store {store} does not",
      "use --store auto, full or collapse, or {--threads 1|leave out --mpi}",
      "--threads 2 --ltl []<>x==0 --cycles owcty --store tree",
      "--threads 2 --ltl []<>x==0 --cycles owcty --store collapse", false},

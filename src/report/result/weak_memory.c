@@ -165,9 +165,9 @@ void weak_memory_print(const struct ts_weak *weak, FILE *out) {
     print_locked(weak, i, out);
   print_fences(weak, out);
   if (weak->guesses.n > 0) {
-    fputs("guesses     ", out);
+    fputs("guesses     if the guesses above are right, confirm them with ", out);
     print_stating_options(weak, out);
-    fputs(" would state them\n", out);
+    fputc('\n', out);
   }
 }
 
