@@ -52,10 +52,13 @@ void flow_note_entry_label(const struct flow *f, const struct promela_label *lab
 /* ---- end, accept and progress ---- */
 
 /* Spin drops a step `false`, and its labels with it. */
-static bool is_dropped(const struct flow *f, const struct flow_node *step) {
-  const bool loses_labels =
-      f->model->as_spin && step->spin_flags != 0 && flow_is_constant(step, 0);
-  return promela_record_revision(f->model, IR_REVISION_4, loses_labels);
+static bool loses_labels(const struct flow *f, const struct flow_node *step) {
+  return f->model->as_spin && step->spin_flags != 0 && flow_is_constant(step, 0);
+}
+
+static void mark_target(const struct flow *f, const struct flow_node *step) {
+  if (!promela_record_revision(f->model, IR_REVISION_4, loses_labels(f, step)))
+    step->to->spin_flags |= step->spin_flags;
 }
 
 /* Passes the flags of a choice's first steps on to their targets. */
@@ -64,8 +67,8 @@ static void mark_targets(const struct flow *f, const struct flow_node *choice) {
     const struct flow_node *option = flow_start(choice->parts.at[i]);
     if (flow_is_choice(option))
       mark_targets(f, option);
-    else if (option->to != NULL && !is_dropped(f, option))
-      option->to->spin_flags |= option->spin_flags;
+    else if (option->to != NULL)
+      mark_target(f, option);
   }
 }
 

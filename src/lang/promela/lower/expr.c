@@ -357,7 +357,8 @@ static void add_location(struct promela_lower *l, const struct promela_expr *e,
 }
 
 /* Whether P@label means this label, which has its name. It means each of the proctype's own
- * labels, or else that of each call of an inline. In Spin it means the first label. */
+ * labels, or else that of each call of an inline. In Spin it means the first label. Records
+ * the revision. */
 static bool means_label(struct promela_lower *l, const struct promela_expr *e,
                         const struct promela_label *label) {
   if (label == e->label)
@@ -375,7 +376,9 @@ static struct ir_expr *remote_label(struct promela_lower *l, const struct promel
   struct lower_exprs any = {NULL, 0, 0};
   for (uint32_t k = 0; k < e->proctype->labels.n; k++) {
     const struct promela_label *label = e->proctype->labels.at[k];
-    if (strcmp(label->name, e->label->name) != 0 || !means_label(l, e, label))
+    if (strcmp(label->name, e->label->name) != 0)
+      continue;
+    if (!means_label(l, e, label))
       continue;
     flow_note_entry_label(flow, label);
     for (uint32_t i = 0; i < flow->n_locations; i++)

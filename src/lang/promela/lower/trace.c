@@ -50,15 +50,18 @@ static void add_received(struct trace_builder *t, const struct promela_stmt *stm
   }
 }
 
-/* Whether a field of a send is compared. Spin compares only a single number or name. */
-static bool is_sent_constant(struct trace_builder *t, const struct promela_expr *e,
-                             const struct ir_expr *value) {
+/* The value of a field of a send if that is compared, or else NULL. Spin compares only a single
+ * number or name. */
+static struct ir_expr *sent_constant(struct trace_builder *t, const struct promela_expr *e,
+                                     struct ir_expr *value) {
   if (e->kind == PROMELA_CONST)
-    return true;
+    return value;
   if (!ir_is_operator(promela_operator(e)) || value->kind != IR_CONST)
-    return false;
-  return promela_record_departure(t->l->model, t->l->diag, e->span,
-                                  "the trace compares this value; in Spin it matches any");
+    return NULL;
+  const bool is_compared =
+      promela_record_departure(t->l->model, t->l->diag, e->span,
+                               "the trace compares this value; in Spin it matches any");
+  return is_compared ? value : NULL;
 }
 
 /* Appends the constants of a send, and NULL for each other field. */
@@ -73,8 +76,7 @@ static void add_sent(struct trace_builder *t, const struct promela_stmt *stmt,
       lower_arguments(t->l, &(struct promela_exprs){one, 1, 1}, &scalars);
     for (uint32_t k = 0; k < scalars.n; k++)
       *ARENA_PUSH(t->l->arena, values) =
-          scalars.at != NULL && is_sent_constant(t, one[0], scalars.at[k]) ? scalars.at[k]
-                                                                           : NULL;
+          scalars.at == NULL ? NULL : sent_constant(t, one[0], scalars.at[k]);
   }
 }
 

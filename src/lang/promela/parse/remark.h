@@ -22,7 +22,8 @@ bool promela_is_new_remark(struct promela_model *, struct span, const char *text
 /* `affects` says whether the revision changes the meaning of the construct at hand. If so,
  * records that in the model, because trails and checkpoints depend on it. Returns true if the
  * construct is affected and gets the revised meaning; under the rules of an older file it keeps
- * the earlier one. Pass the whole condition as `affects`; do not call this after && or ||. */
+ * the earlier one. Pass the whole condition as `affects`. Do not call this after && or ||,
+ * nor any function that calls it. */
 bool promela_record_revision(struct promela_model *, enum ir_revision, bool affects);
 
 /* For a construct to which revision 3 gives another meaning than Spin does. Under --spin,

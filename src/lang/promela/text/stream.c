@@ -128,8 +128,10 @@ static struct promela_token read_token(struct promela_parser *p) {
       continue;
     }
     struct promela_tokens *argument = argument_of(top, &token);
-    if (argument == NULL || top->call == NULL ||
-        (p->c_text != NULL && stays_in_c(p, &token, argument))) {
+    bool stays = argument == NULL || top->call == NULL;
+    if (!stays && p->c_text != NULL)
+      stays = stays_in_c(p, &token, argument);
+    if (stays) {
       if (token.kind == PROMELA_T_NAME)
         token.kind = promela_keyword(token.text, token.length);
       return token;
