@@ -66,7 +66,7 @@ def check_a_probe_follows_a_clock(t):
 def check_the_memory_of_the_symbolic_engine_does_not_end_that_probe(t):
     model = str(INPUTS / "deadlock-after-a-long-clock.pml")
     t.environment["CAIRN_CPUS"] = "2"
-    answer = t.check(model, "--trail", "/dev/null", "--memory", "1G", status=1)
+    answer = t.check(model, "--trail", "/dev/null", "--memory", "1500M", status=1)
     assert answer["error"]["length"] == 1600001 and answer["totals"]["events"] < 3e6, answer["totals"]
 
 

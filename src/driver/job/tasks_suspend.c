@@ -5,24 +5,25 @@
  * the budget is in use, well before a search begins to economise, which it does at half. The
  * budget is examined at fixed amounts of work, so equal runs return it at the same point.
  *
- * The symbolic engine's memory counts only towards that half. The engine grows fastest on a
- * long clock, where a suspended probe is the search most likely to answer.
+ * The symbolic engine's memory counts only towards a second, higher limit. The engine grows
+ * fastest on a long clock, where a suspended probe is the search most likely to answer.
  */
 #include "driver/job/tasks.h"
 
 #include <assert.h>
 
 enum {
-  SUSPEND_PART = 4, /* the part of the budget in use at which suspended searches are freed */
-  WATCH_PART = 64,  /* the running search takes at most about this part between two checks */
-  STATE_EXTRA = 64  /* bytes that a state takes beside its vector, at most */
+  SUSPEND_PART = 4,    /* the part of the budget in use at which suspended searches are freed */
+  SUSPEND_EIGHTHS = 3, /* likewise, with the symbolic engine's memory */
+  WATCH_PART = 64,     /* the running search takes at most about this part between two checks */
+  STATE_EXTRA = 64     /* bytes that a state takes beside its vector, at most */
 };
 
 bool tasks_may_suspend(const struct job_tasks *tasks) {
   const struct budget *budget = tasks->plan->loaded->budget;
   const uint64_t limit = budget_limit(budget), used = limit - budget_left_nominal(budget);
   const uint64_t of_sets = tasks->sets_budget != NULL ? budget_used_all(tasks->sets_budget) : 0;
-  return !tasks->settings->suspends_none && used <= limit / 2 &&
+  return !tasks->settings->suspends_none && used <= limit / 8 * SUSPEND_EIGHTHS &&
          used <= limit / SUSPEND_PART + of_sets;
 }
 
