@@ -199,6 +199,13 @@ static void print_test_counts(const struct batch *s) {
   putchar('\n');
 }
 
+/* True if only a violation or a limit at one size keeps the larger ones from being checked. */
+static bool lacks_vary_all(const struct batch *s) {
+  const struct option_value *v = s->o->value;
+  return s->sizes.n > 0 && !v[OPTION_VARY_ALL].given && !v[OPTION_FAIL_FAST].given &&
+         !clock_stop_requested();
+}
+
 static void print_counts(const struct batch *s) {
   static const enum outcome_verdict all[] = {OUTCOME_VERIFIED, OUTCOME_VIOLATED,
                                              OUTCOME_INCONCLUSIVE, OUTCOME_REJECTED};
@@ -216,8 +223,7 @@ static void print_counts(const struct batch *s) {
   }
   if (s->n < s->n_all)
     printf("%s%u not checked%s", mark, s->n_all - s->n,
-           s->sizes.n > 0 && !s->o->value[OPTION_VARY_ALL].given ? " (--vary-all goes on)"
-                                                                 : "");
+           lacks_vary_all(s) ? " (--vary-all goes on)" : "");
   if (count_vacuous(s) > 0)
     printf("; %u with a vacuous pass", count_vacuous(s));
   if (s->o->value[OPTION_EXPECT].given)
