@@ -98,6 +98,8 @@ def workbench(t, model, is_trusted=True, program=None):
     )
     words = [server, "--user-data-dir", "data", "--extensions-dir", "extensions"]
     more = {"cwd": t.folder, "env": dict(t.environment, HOME=str(t.folder), EXTENSIONS_GALLERY="{}"), "text": True}
+    # conda-forge's code-server takes Node.js from the PATH, and needs the version that is installed beside it.
+    more["env"]["PATH"] = f"{Path(server).parent}{os.pathsep}{more['env']['PATH']}"
     subprocess.run([*words, "--install-extension", package], check=True, capture_output=True, **more)
     words += ["--auth", "none", "--bind-addr", "127.0.0.1:0", "--disable-telemetry", "--disable-update-check"]
     process = subprocess.Popen(
