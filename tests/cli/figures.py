@@ -310,7 +310,7 @@ def check_every_fallback_is_tested(t):
              "send-full": "block", "compiler": "auto", "end-queues": "any", "memory-model": "sc",
              # elsewhere: options.py (color), commands.py (steps, format), files.py (trail), trails.py (diagnostics), bench.py (the rest)
              "color": "auto", "steps": "100", "format": "dot", "trail": "MODEL.trail", "output": "stdout", "memory": "what is free",
-             "results": "SUITE.jsonl", "repeat": "suite's", "baseline": "suite's", "table": "text", "warn": "spin",
+             "results": "SUITE.jsonl", "repeat": "the suite's", "baseline": "the suite's", "table": "text", "warn": "spin",
              "plan-after": "100000", "cycles": "auto", "fairness": "none", "diagnostics": "text",
              "engine": "auto"}
     assert set(defaults.items()) <= set(known.items()), set(defaults.items()) - set(known.items())
