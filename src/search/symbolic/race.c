@@ -15,7 +15,10 @@
 #include <math.h>
 #include <string.h>
 
-enum { SHRINKING_PART = 4 }; /* of the race's memory must be freed by shrinking */
+enum {
+  SHRINKING_PART = 4,     /* of the race's memory must be freed by shrinking */
+  STALL_COLLECTIONS = 512 /* see has_stalled() */
+};
 
 /* The exact racers that are in the race, or will be after a restart. */
 static uint32_t count_live(const struct race *r) {
@@ -136,6 +139,22 @@ static enum dd_status widen(struct racer *x) {
   return status;
 }
 
+/* Each garbage collection empties the cache. In a heap that cannot grow, a search may thus
+ * recompute the same results for hours. True if it has had many such collections, and has
+ * doubled its work, without finding a state. */
+static bool has_stalled(struct racer *x) {
+  struct space *s = x->space;
+  if (s->count.log2 > x->run.grown.log2) {
+    x->run.grown.log2 = s->count.log2;
+    x->run.grown.work = s->d.work;
+    s->d.forced_collections = 0;
+  }
+  if (s->d.forced_collections < STALL_COLLECTIONS || s->d.work < 2 * x->run.grown.work)
+    return false;
+  s->d.forced_collections = 0;
+  return !space_is_complete(s);
+}
+
 static enum dd_status search(struct racer *x) {
   struct race *r = x->race;
   const struct space *s = x->space;
@@ -145,6 +164,8 @@ static enum dd_status search(struct racer *x) {
     return DD_FINE;
   }
   enum dd_status status = racer_advance(x, lap);
+  if (status == DD_FINE && has_stalled(x))
+    return DD_NO_MEMORY;
   if (status == DD_FINE && x->run.counted >= lap && count_live(r) > 1)
     status = racer_make_room(x);
   if (status != DD_FINE)

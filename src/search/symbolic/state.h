@@ -98,6 +98,10 @@ struct racer {
     double shrunk_log2; /* of its states, when its diagrams last shrank */
     uint32_t n_reorderings;
     struct {
+      uint64_t work;
+      double log2;
+    } grown; /* when it last found new states */
+    struct {
       uint64_t work, nodes, failures;
       double log2;
     } sifted; /* after the last time */
