@@ -63,8 +63,7 @@ struct job_tasks {
   const struct job_stop *stop;
   const struct job_settings *settings;
   struct variants *variants; /* that the attempts search */
-  /* Set by the session: the symbolic engine's share of the budget, or NULL while it has none.
-   */
+  /* Set by the session: the symbolic engine's share of the budget, or NULL. */
   const struct budget *sets_budget;
   /* Set by tasks_init() and later calls. */
   struct job_task *at; /* one for each task of the plan */
