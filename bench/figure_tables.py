@@ -22,19 +22,18 @@ Row = dict[str, str]
 
 
 class Results:
-    """The files in a folder that one page shows. They must all come from the same run as `first`."""
+    """The files in a folder. Those that a table reads must all come from one run."""
 
-    def __init__(self, folder: Path, first: str = "hard") -> None:
-        self.folder, self.first = folder, first
-        self.head = self.head_of(first)
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self.head = self.head_of("hard")
 
     def head_of(self, name: str) -> str:
         return (self.folder / f"{name}.tsv").read_text(encoding="utf-8").partition("\n")[0]
 
     def rows(self, name: str, **wanted: str) -> list[Row]:
         if not self.head.startswith(HEAD) or self.head_of(name) != self.head:
-            sys.exit(f"error: {name}.tsv and {self.first}.tsv in {self.folder} are not from one run: "
-                     "run `make figures`")
+            sys.exit(f"error: {name}.tsv and hard.tsv in {self.folder} are not from one run: run `make figures`")
         return [row for row in public.rows_of(self.folder / f"{name}.tsv") if wanted.items() <= row.items()]
 
 
@@ -245,8 +244,7 @@ def least_memory_options(_: Results) -> str:
 def headlines(results: Results) -> str:
     small, proofs = results.rows("time-to-verdict"), results.rows("plan", verdict="verified")
     read, refused = hard_checks(results, False), hard_checks(results, True)
-    on_memory = Results(results.folder, "full-memory")  # the page that its row links to names that run
-    ways = max(full_memory_ways(on_memory, "ma").values(), key=lambda model: int(model["small"]["states"]))
+    ways = max(full_memory_ways(results, "ma").values(), key=lambda model: int(model["small"]["states"]))
     spins = max(int(ways[way]["states"]) for way in ("collapse", "ma"))
     return table(["", "Cairn", "Spin"], [
         ["[States of one large model](docs/benchmarks/full-memory.md#compared-with-spins-compression) "

@@ -4,7 +4,7 @@
     bench/figures.py [--cairn PROGRAM] [--folder FOLDER]
     bench/figures.py --tables | --check
 
-The benchmarks run in turn, for about three hours, and need an idle machine with two cores or more. The checkout
+The benchmarks run in turn, for up to three hours, and need an idle machine with two cores or more. The checkout
 must have no changes, because every file of results names the commit. Results collect in FOLDER (build/figures), so an
 interrupted run continues. They replace those in bench/results only when all are there.
 
@@ -28,10 +28,8 @@ import figure_tables
 import public
 
 RESULTS = public.ROOT / "bench/results"
-# Each page, and the results whose run it names.
-PAGES = {public.ROOT / "README.md": "hard", public.ROOT / "docs/benchmarks/results.md": "hard",
-         public.ROOT / "docs/benchmarks/full-memory.md": "full-memory",
-         public.ROOT / "docs/benchmarks/least-memory.md": "least-memory"}
+PAGES = [public.ROOT / "README.md",
+         *(public.ROOT / f"docs/benchmarks/{name}.md" for name in ("results", "full-memory", "least-memory"))]
 FENCES_MODEL, FENCES_RUNS = "field/qemu/tcg-exclusive.promela", 3
 LEAST_PAN_SECONDS = 0.2  # pan reports its time in hundredths of a second
 # Checks that take several seconds on two cores, or longer than their time limit.
@@ -146,8 +144,8 @@ def main() -> None:
     args = parser.parse_args()
     if not args.tables and not args.check:
         measure(args.cairn.resolve(), args.folder.resolve())
-    filled = {page: figure_tables.fill(page.read_text(encoding="utf-8"), figure_tables.Results(RESULTS, first))
-              for page, first in PAGES.items()}
+    results = figure_tables.Results(RESULTS)
+    filled = {page: figure_tables.fill(page.read_text(encoding="utf-8"), results) for page in PAGES}
     for page, text in filled.items():
         if not args.check:
             page.write_text(text, encoding="utf-8")
