@@ -799,5 +799,23 @@ def check_what_transitions_lack(t):
     assert answer["error"]["values"] == "p = 0, r = 0", answer["error"]
 
 
+@large
+def check_a_sample_leaves_memory_for_its_store(t):
+    """The sample takes up to 4 MiB, so under some of these limits it only just fits. Limits are in KiB."""
+    script = os.path.join(os.path.dirname(__file__), "../../models/nets.py")
+    t.file("m.pnml", subprocess.check_output([sys.executable, script, "database", "12"], text=True))
+
+    def is_verified(store, limit):
+        done = t.run("check", "m.pnml", "--store", store, "--reduce", "por", "--no-audit", "--memory", f"{limit}K",
+                     status=None)
+        return done.returncode == 0
+
+    for store in "tree", "sorted":
+        least = next(limit for limit in range(8192, 65536, 256) if is_verified(store, limit))
+        # The size of the process varies a little, so the least limit does not always suffice.
+        failed = [limit for limit in range(least + 512, least + 4608, 128) if not is_verified(store, limit)]
+        assert not failed, (store, least, failed)
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

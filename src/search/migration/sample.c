@@ -38,13 +38,18 @@ static size_t bytes_for(const struct search *s, uint32_t rows) {
          rows * SAMPLE_SLOTS * sizeof(uint64_t);
 }
 
+/* The size to try if a sample of so many states takes too much memory; 0: no sample. */
+static uint32_t fallback_size(uint32_t states) {
+  return states > SAMPLE_MIN ? SAMPLE_MIN : 0;
+}
+
 /* Allocates a sample of `max` states, a power of two, or a smaller one. If that fails, it tries
  * once more with SAMPLE_MIN. False if memory ran out. */
 static bool open_rows(struct search *s, struct ts_batch *rows, uint32_t max, size_t *bytes) {
   uint8_t *at = NULL;
   while (max > SAMPLE_MIN && bytes_for(s, max) > SAMPLE_BYTES)
     max /= 2;
-  for (; at == NULL && max >= SAMPLE_MIN; max = max > SAMPLE_MIN ? SAMPLE_MIN : 0) {
+  for (; at == NULL && max >= SAMPLE_MIN; max = fallback_size(max)) {
     *bytes = bytes_for(s, max);
     at = budget_map(s->budget, BUDGET_OTHER, *bytes, false);
     rows->capacity = max;
@@ -171,14 +176,31 @@ static bool needs_sample(const struct search *s, const struct store_kind *kind) 
          !((kind->has & STORE_PAIRS) && s->halves != NULL && s->halves->is_fixed);
 }
 
+/* A sample that only just fits leaves no memory for the store, which then gets a smaller one or
+ * none. NULL if memory ran out even so. */
+static struct store *open_with_sample(struct search *s, const struct store_kind *kind,
+                                      const struct store_config *config) {
+  struct ts_batch sample;
+  size_t bytes;
+  struct store_config sampled = *config;
+  sampled.sample = &sample;
+  uint32_t max = kind->samples;
+  while (max > 0 && search_open_sample(s, max, &sample, &bytes)) {
+    struct store *store = kind->open(&sampled);
+    max = fallback_size(sample.capacity);
+    search_close_sample(s, &sample, bytes);
+    if (store != NULL)
+      return store;
+  }
+  return kind->open(config);
+}
+
 bool search_open_store(struct worker *w, const struct store_kind *kind,
                        const struct store_config *requested, struct store **opened,
                        struct store_work **work) {
   struct search *s = w->search;
   struct store_config config = *requested;
-  struct ts_batch sample = {.n = 0};
   s->store_config = *requested;
-  size_t bytes;
   config.shape = s->shape;
   config.budget = s->budget;
   config.bits = kind->has & STORE_KEEPS_BITS ? s->store_bits : 0;
@@ -187,13 +209,7 @@ bool search_open_store(struct worker *w, const struct store_kind *kind,
   config.halves = s->halves;
   if (store_defers(kind) && !prepare_deferral(s, &config))
     return false;
-  const bool sampled =
-      needs_sample(s, kind) && search_open_sample(s, kind->samples, &sample, &bytes);
-  if (sampled)
-    config.sample = &sample;
-  *opened = kind->open(&config);
-  if (sampled)
-    search_close_sample(s, &sample, bytes);
+  *opened = needs_sample(s, kind) ? open_with_sample(s, kind, &config) : kind->open(&config);
   *work = *opened == NULL ? NULL : kind->begin(*opened);
   if (*opened != NULL && *work == NULL) {
     kind->close(*opened);
