@@ -17,7 +17,7 @@
 
 enum {
   SHRINKING_PART = 4,     /* of the race's memory must be freed by shrinking */
-  STALL_COLLECTIONS = 512 /* see has_stalled() */
+  STALL_COLLECTIONS = 512 /* see detect_stall() */
 };
 
 /* The exact racers that are in the race, or will be after a restart. */
@@ -141,8 +141,8 @@ static enum dd_status widen(struct racer *x) {
 
 /* Each garbage collection empties the cache. In a heap that cannot grow, a search may thus
  * recompute the same results for hours. True if it has had many such collections, and has
- * doubled its work, without finding a state. */
-static bool has_stalled(struct racer *x) {
+ * doubled its work, without finding a state. The collections are then counted afresh. */
+static bool detect_stall(struct racer *x) {
   struct space *s = x->space;
   if (s->count.log2 > x->run.grown.log2) {
     x->run.grown.log2 = s->count.log2;
@@ -164,7 +164,7 @@ static enum dd_status search(struct racer *x) {
     return DD_FINE;
   }
   enum dd_status status = racer_advance(x, lap);
-  if (status == DD_FINE && has_stalled(x))
+  if (status == DD_FINE && detect_stall(x))
     return DD_NO_MEMORY;
   if (status == DD_FINE && x->run.counted >= lap && count_live(r) > 1)
     status = racer_make_room(x);
