@@ -32,7 +32,7 @@ PAGES = [public.ROOT / "README.md",
          *(public.ROOT / f"docs/benchmarks/{name}.md" for name in ("results", "full-memory", "least-memory"))]
 FENCES_MODEL, FENCES_RUNS = "field/qemu/tcg-exclusive.promela", 3
 LEAST_PAN_SECONDS = 0.2  # pan reports its time in hundredths of a second
-# Checks that take several seconds on two cores, or longer than their time limit.
+# Of these checks, scaling.py leaves out those that two cores decide too soon for an estimate.
 SCALING_CHECKS = ["qrcu-3-3", "ydb-queue", "agnocast", "wake_workers", "ertms", "quepaxa", "liveness4"]
 
 
