@@ -25,6 +25,8 @@
 #include "store/parts/parts.h"
 #include "store/store.h"
 
+#include <string.h>
+
 #define AUTOMATON_DIGITS 6u /* the most digits of a letter */
 
 struct store {
@@ -384,8 +386,13 @@ static uint64_t values_of(const struct store *s, uint32_t top) {
   return s->parts.position[s->parts.top[top]].nodes.n;
 }
 
-/* Sorts the components by their number of values, descending and stably. The + 1 in column[d]
- * skips the entry for the row before the batch. */
+/* The + 1 skips the entry for the row before the batch. */
+static void find_columns(struct store *s) {
+  for (uint32_t d = 0; d < s->length; d++)
+    s->column[d] = s->parts.top[s->order[d]] * PARTS_COLUMN + 1;
+}
+
+/* Sorts the components by their number of values, descending and stably. */
 static void choose_order(struct store *s) {
   for (uint32_t i = 0; i < s->length; i++) {
     uint32_t at = i;
@@ -393,8 +400,7 @@ static void choose_order(struct store *s) {
       s->order[at] = s->order[at - 1];
     s->order[at] = i;
   }
-  for (uint32_t d = 0; d < s->length; d++)
-    s->column[d] = s->parts.top[s->order[d]] * PARTS_COLUMN + 1;
+  find_columns(s);
 }
 
 static bool allocate_block(struct store *s) {
@@ -466,25 +472,32 @@ static void automaton_usage(const struct store *s, struct store_usage *usage) {
   usage->bytes = automaton_nodes_used(&s->nodes) + parts_used(&s->parts) + rest;
 }
 
-/* Saves the order of the components, or checks it when loading. It depends on the sample with
- * which the store was opened. */
-static void serialize_order(const struct store *s, struct sink *sink) {
-  for (uint32_t d = 0; d < s->length; d++)
-    sink_expect(sink, s->order[d], "has the components of states in another order");
-}
-
 static void automaton_save(const struct store *s, struct sink *sink) {
   sink_put_number(sink, s->states);
   sink_put_number(sink, s->root);
-  serialize_order(s, sink);
+  for (uint32_t d = 0; d < s->length; d++)
+    sink_put_number(sink, s->order[d]);
   parts_save(&s->parts, sink);
   automaton_nodes_save(&s->nodes, sink);
+}
+
+/* The saved order may differ from the chosen one, since a store that is short of memory uses
+ * less of the sample, or none. */
+static void load_order(struct store *s, struct sink *sink) {
+  uint32_t *uses = s->column; /* by component, until the columns are computed anew */
+  memset(uses, 0, s->length * sizeof *uses);
+  for (uint32_t d = 0; d < s->length; d++) {
+    s->order[d] = (uint32_t)sink_take_count(sink, s->length - 1);
+    if (++uses[s->order[d]] > 1)
+      sink_refuse(sink, "has a component of states twice");
+  }
+  find_columns(s);
 }
 
 static bool automaton_load(struct store *s, struct sink *sink) {
   s->states = sink_take_number(sink);
   s->root = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  serialize_order(s, sink);
+  load_order(s, sink);
   return parts_load(&s->parts, sink) && automaton_nodes_load(&s->nodes, sink);
 }
 

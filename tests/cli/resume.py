@@ -191,5 +191,20 @@ def check_a_checkpoint_keeps_the_paths_of_a_trail(t):
     resume_after_each_answer(t, 9, [], "0.8", [a for a in ANSWERS if a[0].startswith(DRAW)])
 
 
+@large
+def check_automaton_with_another_memory_limit(t):
+    """Under the smaller limit the store cannot use its sample of 10 MB, and so orders the components differently."""
+    t.file("m.pml", """byte wide[20000];
+active proctype A() { bit x; do :: x = 1 - x od }
+active proctype B() { byte y; do :: y = (y + 1) % 30 od }
+active proctype C() { byte z; do :: d_step { z = (z + 1) % 5; wide[z] = 1 - wide[z] } od }
+""")
+    for before, after in ("24M", "100M"), ("100M", "24M"):
+        t.check("m.pml", "--store", "automaton", "--memory", before, "--checkpoint", f"{before},0.000001",
+                "--max-visits", "200", status=3)
+        answer = t.check("m.pml", "--resume", before, "--memory", after, "--max-visits", "9000")
+        assert (answer["states"]["stored"], answer["events"]) == (2 * 30 * 10, 3 * 2 * 30 * 10), answer
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))
