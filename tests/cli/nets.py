@@ -804,10 +804,12 @@ def check_a_sample_leaves_memory_for_its_store(t):
     """The sample takes up to 4 MiB, so under some of these limits it only just fits. Limits are in KiB."""
     script = os.path.join(os.path.dirname(__file__), "../../models/nets.py")
     t.file("m.pnml", subprocess.check_output([sys.executable, script, "database", "12"], text=True))
+    command = ["check", "m.pnml", "--reduce", "por", "--no-audit", "--quiet"]
+    with_ample_memory = t.run(*command, "--store", "full").stdout
 
     def is_verified(store, limit):
-        done = t.run("check", "m.pnml", "--store", store, "--reduce", "por", "--no-audit", "--memory", f"{limit}K",
-                     status=None)
+        done = t.run(*command, "--store", store, "--memory", f"{limit}K", status=None)
+        assert done.returncode == 3 or (done.returncode, done.stdout) == (0, with_ample_memory), done
         return done.returncode == 0
 
     for store in "tree", "sorted":

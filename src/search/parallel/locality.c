@@ -133,19 +133,18 @@ static bool choose(struct team *t) {
   const size_t stride = ts_stride(s->shape);
   const size_t counts = SAMPLE * sizeof *c.key + (stride + t->transport.n) * sizeof(uint32_t);
   size_t bytes;
-  if (!search_open_sample(s, SAMPLE, &c.sample, &bytes))
-    return false;
+  /* The sample is allocated last, because it can adapt to the memory that is left. */
   c.key = budget_alloc(s->budget, BUDGET_OTHER, counts);
-  const bool fine = c.key != NULL;
+  const bool fine = c.key != NULL && search_open_sample(s, SAMPLE, &c.sample, &bytes);
   if (fine) {
     c.changes = (uint32_t *)(void *)(c.key + SAMPLE);
     c.load = c.changes + stride;
     if (c.sample.n < EACH * t->transport.n ||
         !(t->keeps_nodes ? take_bytes(&c) : take_larger_half(&c)))
       memset(t->mask, 0xFF, stride);
+    search_close_sample(s, &c.sample, bytes);
   }
   budget_free(s->budget, BUDGET_OTHER, c.key, counts);
-  search_close_sample(s, &c.sample, bytes);
   return fine;
 }
 
