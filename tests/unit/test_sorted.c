@@ -196,7 +196,7 @@ static uint32_t fail_each_allocation(const struct graph *g, uint32_t partitions)
   if (partitions == 0)
     assert_int_equal(lost, 0);
   else
-    assert_in_range(lost, 1, 15);
+    assert_true(lost >= 1 && lost <= 15);
   return sorted;
 }
 
