@@ -190,6 +190,7 @@ static struct store *open_with_sample(struct search *s, const struct store_kind 
     max = fallback_size(sample.capacity);
     search_close_sample(s, &sample, bytes);
     if (store != NULL)
+      /* cppcheck-suppress returnDanglingLifetime; a store keeps no pointer to its config */
       return store;
   }
   return kind->open(config);
