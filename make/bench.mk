@@ -108,7 +108,7 @@ bench-split: all
 
 bench-methods: has-models all
 	@bench/spin_states.py
-	@bench/reduced.py --pan
+	@bench/reduced.py
 	@bench/reduced.py --suite beem
 	@bench/later.py --callgrind --from 100000 --times 2 loyd.2 frogs.3 telephony.3 rether.3
 	@bench/defaults.py
