@@ -185,6 +185,15 @@ def check_only_by_text_that_the_model_lacks(t):
     assert verdict(t, ORDER, "#7 opened\nnoise\n#7 paid\n", "--bind", "#[0-9]+", "--only", "#") == YES
 
 
+def check_only_by_a_level_that_the_model_prints(t):
+    """The model never prints `closed` at this level."""
+    logs = ["INFO opened\n", "INFO opened\nINFO closed\n"]
+    for body in (r'printf("INFO "); printf("opened\n"); printf("DEBUG closed\n")',
+                 r'printf("DEBUG\nINFO opened\nDEBUG closed\n")'):
+        found = verdicts(t, one(body), logs, "--only", "^INFO", "--ignore", "^[A-Z]+")
+        assert found == ["conforms", "mismatch:2"], (body, found)
+
+
 def junit(t):
     return [(case.get("name"), case[0].tag) for case in ElementTree.parse(t.folder / "r.xml").iter("testcase")]
 

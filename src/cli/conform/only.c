@@ -68,12 +68,23 @@ static void blame_dropped(const struct log_check *c) {
 
 /* ---- the lines to which --only applies ---- */
 
+/* True if --only selects a line of a format by text that --ignore removes. Nothing else need be
+ * left of it, since another print may continue the line. */
+static bool has_ignored_text(struct lines *lines, const char *format) {
+  for (size_t n; *(format += strspn(format, "\n")) != '\0'; format += n) {
+    n = strcspn(format, "\n");
+    lines_select(lines, format, n);
+    if (lines->latest.needs_ignored)
+      return true;
+  }
+  return false;
+}
+
 /* True if the model has such a level too, as far as its formats show. */
 static bool prints_ignored_text(struct runs *r) {
   for (uint32_t i = 0; i < r->notes->n_statements; i++) {
     const char *format = r->notes->statement[i].format;
-    if (format != NULL && lines_select(&r->lines, format, strlen(format)) != NULL &&
-        r->lines.latest.needs_ignored)
+    if (format != NULL && has_ignored_text(&r->lines, format))
       return true;
   }
   return false;
