@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """`cairn conform` loses no line: decorated records, Perl's patterns, --only, --split, and the reports of many logs."""
 
+import json
 import random
+import re
 import sys
 from pathlib import Path
 from xml.etree import ElementTree
@@ -12,6 +14,7 @@ from harness import large, main
 
 DOOR = one(r'end: do :: true -> printf("opened\n"); printf("closed\n") :: break od')
 ORDER = one(r'printf("0 opened\n"); if :: printf("0 paid\n") :: assert(x); printf("0 lost\n") fi')
+LEVELS, BY_LEVEL = "mtype = { INFO, DEBUG };", ["--only", "^INFO", "--ignore", "^[A-Z]+"]
 TRUCKS = ["--fields", "truck {id} {event}", "--bind", "[0-9]+", "--only", "^truck"]
 FIRST, SECOND = '{"id":71,"event":"enters"}\n', '{"id":72,"event":"enters"}'
 
@@ -189,9 +192,68 @@ def check_only_by_a_level_that_the_model_prints(t):
     """The model never prints `closed` at this level."""
     logs = ["INFO opened\n", "INFO opened\nINFO closed\n"]
     for body in (r'printf("INFO "); printf("opened\n"); printf("DEBUG closed\n")',
-                 r'printf("DEBUG\nINFO opened\nDEBUG closed\n")'):
-        found = verdicts(t, one(body), logs, "--only", "^INFO", "--ignore", "^[A-Z]+")
+                 r'printf("DEBUG\nINFO opened\nDEBUG closed\n")',
+                 r'printf("%e opened\n", INFO); printf("%e closed\n", DEBUG)',
+                 r'printf("IN"); printf("FO opened\n"); printf("closed\n")',
+                 r'printf("%e opened\n%e x\n%e opened\n", DEBUG, DEBUG, INFO)'):
+        found = verdicts(t, LEVELS + one(body), logs, *BY_LEVEL)
         assert found == ["conforms", "mismatch:2"], (body, found)
+    pieces = 'printf("["); printm(DEBUG); printf("] opened\\n["); printm(INFO); printf("] closed")'
+    options = ["--only", r"^\[INFO]", "--ignore", r"^\[\w+]"]
+    found = verdicts(t, LEVELS + one(pieces), ["[INFO] opened\n", "[INFO] closed\n"], *options)
+    assert found == ["mismatch:1", "conforms"], found
+    codes = one(r'printf("%d opened\n%d closed\n", 300, 500)')
+    found = verdicts(t, codes, ["500 opened\n", "500 closed\n"], "--only", "^500", "--ignore", "^[0-9]+")
+    assert found == ["mismatch:1", "conforms"], found
+
+
+def check_a_level_from_a_value_counts_like_one_in_a_format(t):
+    logs = ["INFO opened\n", "INFO closed\n", "INFO opened\nINFO closed\n"]
+    cases = {r"opened\n{INFO} closed\n": ["mismatch:1", "conforms", "mismatch:1"],
+             r"{DEBUG} opened\n{INFO} closed\n": ["mismatch:1", "conforms", "mismatch:1"],
+             r"{DEBUG} opened\nerror\n{INFO} closed\n": ["mismatch:1"] * 3,
+             r"opened\ntrace\n{INFO} opened\n{INFO} closed\n": ["conforms", "mismatch:1", "conforms"],
+             r"{DEBUG} opened\n{DEBUG} closed\n": ["conforms", "mismatch:1", "conforms"]}
+    for text, expected in cases.items():
+        names = "".join(f", {name}" for name in re.findall(r"{(\w+)}", text))
+        literal, by_value = text.format(INFO="INFO", DEBUG="DEBUG"), text.format(INFO="%e", DEBUG="%e")
+        in_pieces = literal.replace("INFO", 'IN"); printf("FO')
+        for body in f'printf("{literal}")', f'printf("{by_value}"{names})', f'printf("{in_pieces}")':
+            found = verdicts(t, LEVELS + one(body), logs, *BY_LEVEL, "--only", "error")
+            assert found == expected, (body, found)
+
+
+def check_a_level_in_a_step_or_a_line_that_never_ends(t):
+    cases = {r'atomic { printf("INFO opened\n"); a[x + 2] = 1 }': "violated:1",
+             r'atomic { do :: printf("INFO opened\n") od }': "inconclusive:1",
+             'printf("INFO opened"); do :: x++ od': "mismatch:1"}
+    for rest, expected in cases.items():
+        model = "byte a[2];" + one(r'printf("DEBUG closed\n");' + rest)
+        found = verdicts(t, model, ["INFO closed\n", "INFO opened\n"], *BY_LEVEL)
+        assert found == ["mismatch:1", expected], (rest, found)
+
+
+def check_a_level_that_no_run_prints(t):
+    for body in (r'printf("mode "); printf("INFO\n"); printf("opened\n")',
+                 r'printf("mode INFO\nopened\n"); if :: x == 1 -> printf("INFO never\n") :: else fi'):
+        assert verdict(t, one(body), "INFO mode INFO\nINFO opened\n", *BY_LEVEL) == YES, body
+    long_line = one(r'int i; printf("data "); for (i : 1 .. 2500) { printf("ab") }; printf("\n")')
+    assert verdict(t, long_line, f"INFO data {'ab' * 2500}\n", *BY_LEVEL) == YES
+    endless = one(r'int i; printf("got %c\n  ", 97); do :: i++ :: i == -5 -> printf("never\n") od')
+    assert verdict(t, endless, "INFO got a\n", *BY_LEVEL, "--max-states", "1000") == YES
+
+
+def check_the_search_for_a_level(t):
+    """The model prints no level, but other text that --ignore removes."""
+    options = [*BY_LEVEL, "--ignore", "after [0-9]+"]
+    model = one(r'int i; printf("opened after %d\n", x); do :: i < 5000 -> i++ :: break od; printf("closed\n")')
+    log = "INFO opened after 9\n"
+    assert verdicts(t, model, [log, "INFO closed\n"], *options) == ["conforms", "mismatch:1"]
+    assert t.run("conform", "m.pml", "0.log", *options).stderr.count("such as 'opened after 0'") == 1
+    first, second = json.loads(t.run("conform", "m.pml", "0.log", "0.log", *options, "--json", "-").stdout)["logs"]
+    assert first["visited"] > 5000 > second["visited"], (first, second)
+    result = conform(t, model, log, *options, "--max-states", "1000")
+    assert result["verdict"] == "inconclusive" and "selects by ignored text" in result["message"], result
 
 
 def junit(t):

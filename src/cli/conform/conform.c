@@ -15,6 +15,7 @@
 struct all_logs {
   struct runs *runs;
   struct log_format format;
+  struct level_facts level;
   uint32_t n, n_files; /* logs, and the files of each */
   struct conformance *result;
 };
@@ -37,7 +38,7 @@ static const char *names_of(const struct all_logs *all, uint32_t first) {
 }
 
 /* A failure concerns only this log. */
-static void check_guarded(const struct all_logs *all, uint32_t i) {
+static void check_guarded(struct all_logs *all, uint32_t i) {
   struct runs *r = all->runs;
   struct loaded *l = &r->loaded;
   struct conformance *result = &all->result[i];
@@ -45,6 +46,7 @@ static void check_guarded(const struct all_logs *all, uint32_t i) {
       .log = names_of(all, i), .is_merged = all->n_files > 1, .verdict = CONFORM_INCONCLUSIVE};
   struct log_check c = {.runs = r,
                         .format = &all->format,
+                        .level = &all->level,
                         .number = i,
                         .n_files = all->n_files,
                         .must_end = r->o->value[OPTION_COMPLETE].given,

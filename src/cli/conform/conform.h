@@ -105,6 +105,15 @@ struct log_format {
   struct patterns bound;
 };
 
+enum level_answer { LEVEL_NOT_SEARCHED, LEVEL_ABSENT, LEVEL_PRINTED, LEVEL_UNDECIDED };
+
+/* What level.c has found out about the model. It begins as zero. */
+struct level_facts {
+  bool has_read_formats, fits_formats;
+  enum level_answer answer;
+  const char *message; /* why it is undecided */
+};
+
 struct log_place {
   uint32_t file, number;
 };
@@ -113,6 +122,7 @@ struct log_check {
   struct runs *runs;
   struct arena *arena; /* closed after this log */
   const struct log_format *format;
+  struct level_facts *level;
   uint32_t number; /* of the log, from 1, and of the operand that names its first file */
   enum conform_verdict least_shown; /* lower verdicts get no explanation, trail or note */
   struct log_file *file;
@@ -160,6 +170,7 @@ struct log_check {
   struct remarks remarks;  /* one for each line that it prints */
   const uint32_t *file_of; /* by those lines */
   uint32_t binding;        /* under which it prints them */
+  const char *shortened; /* if it conforms: the first of them that --ignore changes, or NULL */
   struct conformance *result;
 };
 
@@ -199,6 +210,11 @@ void only_match_log(struct log_check *);
 /* Records a line that --only has dropped, if that is wanted. It destroys the line. */
 bool only_wants_dropped(const struct log_check *);
 void only_note_dropped(struct log_check *, struct log_place, const char *key, char *line);
+
+/* level.c: true if a format, with small values, prints a level or leaves a line unfinished. */
+bool level_fits_formats(const struct log_check *);
+/* Searches the model for a run that prints one. It never returns LEVEL_NOT_SEARCHED. */
+enum level_answer level_search(struct log_check *);
 
 /* formats.c: true if the line counts, and the model's formats do not rule it out. */
 bool formats_may_print(const struct log_check *, const char *line);

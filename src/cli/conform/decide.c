@@ -68,8 +68,8 @@ static void note_selection(const struct log_check *c) {
   const struct conformance *r = c->result;
   if (r->selects_in_log_alone)
     log_warn(c->runs, "note",
-             "%s: --only relies on text that the model does not print, so all lines of the "
-             "model count",
+             "%s: --only relies on text that was not found in the model's lines, so all "
+             "of these count",
              r->log);
   else if (r->n_explained == 0 && r->n_alternatives == 0 &&
            c->runs->o->value[OPTION_ONLY_LINES].given)
@@ -93,6 +93,11 @@ void log_decide(struct log_check *c) {
     return;
   if (verdict == CONFORM_MISMATCH)
     note_selection(c);
+  if (verdict == CONFORM_YES && c->shortened != NULL)
+    log_warn(r, "note",
+             "%s: --ignore also shortens lines that the model prints, such as '%.200s'; what "
+             "it removes is not compared",
+             c->result->log, c->shortened);
   if (verdict >= CONFORM_VIOLATED &&
       r->o->value[OPTION_DIAGNOSTICS].number != OPTIONS_DIAGNOSTICS_TEXT)
     print_diagnostics(c);

@@ -278,11 +278,8 @@ static void conclude_conforms(struct log_check *c) {
   const struct text *shortened = &c->runs->lines.shortened;
   if (has_error(c))
     runs_fail_replay(c->runs);
-  if (shortened->length > 0 && !shortened->failed && c->least_shown == CONFORM_YES)
-    log_warn(c->runs, "note",
-             "%s: --ignore also shortens lines that the model prints, such as '%.200s'; what "
-             "it removes is not compared",
-             c->result->log, shortened->at);
+  if (shortened->length > 0 && !shortened->failed)
+    c->shortened = arena_text(c->arena, shortened->at, shortened->length);
   conclude(c, CONFORM_YES, cut_of_run(c, c->n),
            arena_printf(c->arena, "a run of %s step%s prints %s %s line%s%s",
                         number_grouped(c->run.n).at, number_plural(c->run.n),

@@ -155,9 +155,13 @@ static bool fits_line(const struct explanation *e, const char *format) {
   return false;
 }
 
+/* True if the statement's format has no whole line that counts. */
 static bool is_silent(const struct explanation *e, const struct ts_statement *s) {
-  return s->format == NULL || strchr(s->format, '\n') == NULL ||
-         lines_select(&e->c->runs->lines, s->format, strlen(s->format)) == NULL;
+  for (const char *at = s->format, *end; at != NULL && (end = strchr(at, '\n')) != NULL;
+       at = end + 1)
+    if (lines_select(&e->c->runs->lines, at, (size_t)(end - at)) != NULL)
+      return false;
+  return true;
 }
 
 /* A backward breadth-first search from the prints that fit. */

@@ -68,29 +68,7 @@ static void blame_dropped(const struct log_check *c) {
 
 /* ---- the lines to which --only applies ---- */
 
-/* True if --only selects a line of a format by text that --ignore removes. Nothing else need be
- * left of it, since another print may continue the line. */
-static bool has_ignored_text(struct lines *lines, const char *format) {
-  for (size_t n; *(format += strspn(format, "\n")) != '\0'; format += n) {
-    n = strcspn(format, "\n");
-    lines_select(lines, format, n);
-    if (lines->latest.needs_ignored)
-      return true;
-  }
-  return false;
-}
-
-/* True if the model has such a level too, as far as its formats show. */
-static bool prints_ignored_text(struct runs *r) {
-  for (uint32_t i = 0; i < r->notes->n_statements; i++) {
-    const char *format = r->notes->statement[i].format;
-    if (format != NULL && has_ignored_text(&r->lines, format))
-      return true;
-  }
-  return false;
-}
-
-/* The model may still print the text from values. So unless the search rules that out, a log
+/* --only may still select some lines of the model. So unless the search rules that out, a log
  * that does not conform is also checked as usual, and the result that explains more stands. */
 static void match_in_log_alone(struct log_check *c) {
   struct lines *lines = &c->runs->lines;
@@ -111,9 +89,40 @@ static void match_in_log_alone(struct log_check *c) {
   *result = other;
 }
 
-void only_match_log(struct log_check *c) {
-  if (c->only_needs_bound || (c->only_needs_ignored && !prints_ignored_text(c->runs)))
+/* For a log whose lines are selected by a level (level.c). The model is searched for that only
+ * if there is a sign of it: in a format, or, since not all values are tried there, in the run
+ * that prints the log. */
+static void match_by_level(struct log_check *c) {
+  const struct log_check unchecked = *c;
+  const struct conformance blank = *c->result;
+  struct conformance found = blank;
+  const bool fits_formats = level_fits_formats(c);
+  if (!fits_formats) {
     match_in_log_alone(c);
+    if (c->shortened == NULL || !c->result->selects_in_log_alone)
+      return;
+    found = *c->result;
+    *c->result = blank; /* the search may jump to the guard */
+  }
+  const enum level_answer answer = level_search(c);
+  if (answer == LEVEL_ABSENT && fits_formats) {
+    match_in_log_alone(c);
+  } else if (answer == LEVEL_ABSENT) {
+    *c->result = found;
+  } else {
+    *c = unchecked;
+    if (answer == LEVEL_PRINTED)
+      match_log(c);
+    else
+      c->result->message = c->level->message;
+  }
+}
+
+void only_match_log(struct log_check *c) {
+  if (c->only_needs_bound)
+    match_in_log_alone(c);
+  else if (c->only_needs_ignored)
+    match_by_level(c);
   else
     match_log(c);
   if (c->result->verdict == CONFORM_MISMATCH && c->result->selects_in_log_alone)

@@ -183,8 +183,8 @@ const char *lines_select(struct lines *l, const char *text, size_t length) {
   }
   l->latest = (struct line_selection){.rest = rest};
   const bool is_shortened = strlen(rest) < strlen(line);
-  const bool is_wanted = apply_only(l, line, is_shortened), counts = is_wanted || l->takes_all;
-  l->has_wanted |= is_wanted;
+  l->latest.is_wanted = apply_only(l, line, is_shortened);
+  const bool counts = l->latest.is_wanted || l->takes_all;
   l->latest.has_ignored = counts && is_shortened;
   return counts && *rest != '\0' ? rest : NULL;
 }
@@ -223,6 +223,13 @@ static struct line_position position_of(struct lines *l, struct line_cursor curs
   return (struct line_position){.count = cursor.count, .partial = (int32_t)partial};
 }
 
+const char *lines_format(struct lines *l, const char *format, const struct inside_note *print) {
+  const char *text = inside_format(&l->inside, format, print);
+  if (l->inside.is_cut)
+    arena_fail(l->arena);
+  return text;
+}
+
 bool lines_feed(struct lines *l, struct line_position *at, const char *text,
                 uint32_t statement) {
   const struct line_reader *r = &l->reader;
@@ -234,6 +241,7 @@ bool lines_feed(struct lines *l, struct line_position *at, const char *text,
     const char *line = join(l, &l->line, l->partial.at[at->partial], text, n);
     const char *selected =
         is_whole || l->only.n + l->ignore.n == 0 ? lines_select(l, line, strlen(line)) : NULL;
+    l->has_wanted |= is_whole && l->latest.is_wanted;
     if (is_whole && l->latest.has_ignored && l->shortened.length == 0)
       text_puts(&l->shortened, line);
     if (selected != NULL && !r->read(r->context, &cursor, selected, is_whole, statement))
@@ -255,10 +263,8 @@ static void answer(struct lines *l, struct line_answer *a, const struct inside_n
   l->is_uncached = print->n_values > CACHED_ARGUMENTS;
   if (setjmp(on_exhausted) == 0) {
     const uint32_t statement = a->question.statement;
-    const char *text = inside_format(
-        &l->inside, ts_notes(l->inside.shape)->statement[statement].format, print);
-    if (l->inside.is_cut)
-      arena_fail(l->arena);
+    const char *text =
+        lines_format(l, ts_notes(l->inside.shape)->statement[statement].format, print);
     a->is_accepted = lines_feed(l, &a->to, text, statement);
     a->is_valid = !l->is_uncached;
   } else {

@@ -50,9 +50,10 @@ struct lines {
   const char *limit;      /* why a run was rejected without the reader, or NULL */
   struct text shortened;  /* the first line since lines_begin() that --ignore has changed */
   bool takes_all;         /* the caller may set it: lines count whatever --only says */
-  bool has_wanted;        /* --only has matched a line since the caller cleared this */
+  bool has_wanted;        /* --only has matched a printed line since the caller cleared this */
   struct line_selection { /* by the latest lines_select() */
     char *rest;           /* what --ignore has left, even if it does not count */
+    bool is_wanted;       /* by --only */
     bool has_ignored;     /* it counts, and --ignore has removed something */
     bool needs_ignored;   /* --only matches the line, but not the rest */
     bool is_named;        /* an expression that is no exclusion matches */
@@ -90,6 +91,8 @@ bool lines_has_begun(const struct lines *, struct line_position);
 /* Its memory is valid as long as the position. */
 struct line_cursor lines_cursor(const struct lines *, struct line_position);
 
+/* What a print makes of its arguments, valid until the next print. */
+const char *lines_format(struct lines *, const char *format, const struct inside_note *);
 /* Passes printed text to the reader. False if the run is rejected. */
 bool lines_feed(struct lines *, struct line_position *, const char *text, uint32_t statement);
 
