@@ -20,6 +20,7 @@ MODELS = Path(SHARED, "models", "promela")
 TSO, PSO, RA = (["--memory-model", name] for name in ("tso", "pso", "ra"))
 FAIR = ["--fairness", "weak", "--no-deadlock"]
 LOCKED = ["--locked", "all"]  # the code has atomic instructions there
+NOTIFICATIONS = ["--locked", "82,121,128,152"]  # these sends are system calls, and so fences
 TCG_GHOSTS = ["--ghost", "done_cpu,in_cpu,done_exclusive,in_exclusive"]
 EXCLUSION = ["--invariant", "nCS <= 1"]
 AIO, EVENT = "field/qemu/aio_notify_bug.promela", "field/qemu/win32-qemu-event.promela"
@@ -36,6 +37,11 @@ def event_that_starts_set():
 
 def futex():
     return text_of(FUTEX + "DEFINES") + text_of(FUTEX + "futex.spin")
+
+
+def copier_with_plain_insertion():
+    """A d_step would make the update of the queue's tail a locked instruction."""
+    return text_of("large/sddf-copy.pml").replace("d_step { \\\n        to.tail++;", "{ \\\n        to.tail++;")
 
 
 # `model` is a file, or a function that gives the text. `result` is "proof" or "bounded".
@@ -56,7 +62,7 @@ ROWS = [
     Row("gustedt", 10, "large/futex/gustedt_mutex2.pml", [*TSO, "--locked", "futex_wait,futex_wake", "-DNUM_THREADS=3"],
         "", "proof"),
     Row("aio-ra", 30, AIO, [*RA, *LOCKED, "--strong", "event", "-DCHECK_REQ", *FAIR], "39,85.1", "proof"),
-    Row("sddf-copy", 300, "large/sddf-copy.pml", TSO, "69,103,106,144,163", "proof"),
+    Row("sddf-copy", 60, copier_with_plain_insertion, [*TSO, *NOTIFICATIONS], "69,103,106,144,163", "proof"),
 ]
 
 
