@@ -75,7 +75,10 @@ scene("a verdict for each property, and a simulation, on a small dark screen", a
   assert.deepEqual(await page.locator("#report tr :is(th, th + td)").allTextContents(),
     ["safety", "verified", "ltl small", "verified", "ltl idle", "verified, vacuously", "ltl often", "violated", "ltl one", "violated"]);
   for (const name of ["one", "often"]) {
-    await page.locator("tr", { hasText: `ltl ${name}` }).getByRole("button").click();
+    // The previous run scrolls the report and may take the focus; then it marks the text.
+    await page.locator(".cm-line[data-processes]").first().waitFor();
+    // Just after scrolling back, Chromium would still send a click to the run's frame.
+    await page.locator("tr", { hasText: `ltl ${name}` }).getByRole("button").press("Enter");
     await sees(frameOf(page), "#verdict", `ltl ${name}`);
   }
   await picture(page, "properties");
