@@ -211,6 +211,7 @@ def check_a_level_from_a_value_counts_like_one_in_a_format(t):
     logs = ["INFO opened\n", "INFO closed\n", "INFO opened\nINFO closed\n"]
     cases = {r"opened\n{INFO} closed\n": ["mismatch:1", "conforms", "mismatch:1"],
              r"{DEBUG} opened\n{INFO} closed\n": ["mismatch:1", "conforms", "mismatch:1"],
+             r"{INFO}\n{DEBUG} opened\n": ["mismatch:1"] * 3,
              r"{DEBUG} opened\nerror\n{INFO} closed\n": ["mismatch:1"] * 3,
              r"opened\ntrace\n{INFO} opened\n{INFO} closed\n": ["conforms", "mismatch:1", "conforms"],
              r"{DEBUG} opened\n{DEBUG} closed\n": ["conforms", "mismatch:1", "conforms"]}

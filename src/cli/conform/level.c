@@ -1,8 +1,7 @@
 /* level.c - finds out whether the model prints a level. See conform.h.
  *
- * A *level* is text that --ignore removes from a line that counts, and without which --only
- * would not select it. The answers depend only on the model and the options, so all logs share
- * them.
+ * A *level* is text that --ignore removes from a line, and without which --only would not
+ * select it. The answers depend only on the model and the options, so all logs share them.
  */
 #include "cli/conform/conform.h"
 
@@ -16,7 +15,8 @@ enum {
 static bool has_level(struct lines *lines, const char *text) {
   for (size_t n; *(text += strspn(text, "\r\n")) != '\0'; text += n) {
     n = strcspn(text, "\r\n");
-    if (lines_select(lines, text, n) != NULL && lines->latest.needs_ignored)
+    lines_select(lines, text, n);
+    if (lines->latest.needs_ignored)
       return true;
   }
   return false;
@@ -76,7 +76,8 @@ static bool read_line(void *check, struct line_cursor *cursor, const char *text,
 static bool has_printed_level(void *check) {
   const struct log_check *c = check;
   struct lines *lines = &c->runs->lines;
-  if (lines_unfinished(lines, runs_position(c->runs)) != NULL && lines->latest.needs_ignored)
+  lines_unfinished(lines, runs_position(c->runs));
+  if (lines->latest.needs_ignored)
     c->level->answer = LEVEL_PRINTED;
   return c->level->answer == LEVEL_PRINTED;
 }
@@ -91,7 +92,8 @@ enum level_answer level_search(struct log_check *c) {
   struct level_facts *facts = c->level;
   if (facts->answer != LEVEL_NOT_SEARCHED)
     return facts->answer;
-  lines_begin(&r->lines, (struct line_reader){read_line, c, .last = 1, .longest = c->longest});
+  lines_begin(&r->lines, (struct line_reader){read_line, c, .last = 1, .longest = c->longest,
+                                              .reads_emptied = true});
   const struct runs_query query = {.view = &r->reduced,
                                    .order = EXPLORATION_FURTHEST,
                                    .is_proof = true,

@@ -82,7 +82,8 @@ static bool read_line(void *check, struct line_cursor *at, const char *text, boo
 }
 
 struct line_reader log_reader(struct log_check *c) {
-  return (struct line_reader){read_line, c, c->must_end ? -1 : c->n, c->longest};
+  return (struct line_reader){read_line, c, .last = c->must_end ? -1 : c->n,
+                              .longest = c->longest};
 }
 
 bool log_is_done(struct log_check *c, struct runs_view *v, struct line_position *at) {

@@ -407,9 +407,9 @@ bool mismatch_explain(struct log_check *c) {
   list_expected(&e);
   find_approaches(&e);
   list_alternatives(&e);
-  const enum exploration_outcome outcome =
-      log_search(c, (struct line_reader){read_line, &e, e.log.last, e.log.longest},
-                 (struct runs_query){.wants = wants, .take = take, .context = &e});
+  const enum exploration_outcome outcome = log_search(
+      c, (struct line_reader){read_line, &e, .last = e.log.last, .longest = e.log.longest},
+      (struct runs_query){.wants = wants, .take = take, .context = &e});
   lines_begin(&r->lines, e.log);
   c->result->is_explained = outcome == EXPLORATION_COMPLETE && e.traced < MAX_TRACED;
   list_obstacles(&e);

@@ -241,6 +241,8 @@ bool lines_feed(struct lines *l, struct line_position *at, const char *text,
     const char *line = join(l, &l->line, l->partial.at[at->partial], text, n);
     const char *selected =
         is_whole || l->only.n + l->ignore.n == 0 ? lines_select(l, line, strlen(line)) : NULL;
+    if (is_whole && r->reads_emptied && l->latest.has_ignored)
+      selected = l->latest.rest;
     l->has_wanted |= is_whole && l->latest.is_wanted;
     if (is_whole && l->latest.has_ignored && l->shortened.length == 0)
       text_puts(&l->shortened, line);

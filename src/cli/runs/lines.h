@@ -38,8 +38,9 @@ struct line_reader {
   bool (*read)(void *context, struct line_cursor *, const char *text, bool is_whole,
                uint32_t statement);
   void *context;
-  int32_t last;   /* nothing is read once the count is this */
-  size_t longest; /* bytes of the longest line that it expects */
+  int32_t last;       /* nothing is read once the count is this */
+  size_t longest;     /* bytes of the longest line that it expects */
+  bool reads_emptied; /* it also gets the selected lines of which --ignore leaves nothing */
 };
 
 struct lines {
