@@ -40,7 +40,7 @@ def futex():
 
 
 def copier_with_plain_insertion():
-    """A d_step would make the update of the queue's tail a locked instruction."""
+    """The d_step of INSERT would make its update of the queue's tail a locked instruction."""
     return text_of("large/sddf-copy.pml").replace("d_step { \\\n        to.tail++;", "{ \\\n        to.tail++;")
 
 
