@@ -257,6 +257,35 @@ def check_the_search_for_a_level(t):
     assert result["verdict"] == "inconclusive" and "selects by ignored text" in result["message"], result
 
 
+def check_the_beginning_of_a_word_is_no_level(t):
+    options = ["--only", r"^INFO\b", "--ignore", r"^(INFO|DEBUG)\b"]
+    assert verdict(t, one(r'printf("INFO"); printf("_REQ sent\n")'), "INFO INFO_REQ sent\n", *options) == YES
+    assert verdict(t, one(r'printf("DEBUG sent\n"); printf("INFO")'), "INFO sent\n", *options) == ("mismatch", 1)
+
+
+def check_a_log_that_shows_the_level_needs_no_search_for_it(t):
+    endless = r'printf("error\n"); do :: i++ :: j++ :: i + j == -5 -> printf("error\n") od'
+    ticks = r'do :: x < 200 -> x++; printf("DEBUG tick\n") :: else -> break od; printf("INFO opened\n")'
+    model = one(f"int i, j; if :: {endless} :: {ticks} fi")
+    assert verdict(t, model, "INFO opened\n", *BY_LEVEL, "--only", "error", "--max-states", "2000") == YES
+
+
+def check_bound_text_does_not_hide_a_level(t):
+    options = [*BY_LEVEL, "--only", "^tx [a-f]+", "--bind", r"\b[a-f]{2}\b"]
+    log = "INFO opened\nINFO closed\ntx ab\n"
+    assert verdict(t, one(r'printf("opened\nclosed\ntx 1\n")'), log, *options) == YES
+    model = t.file("m.pml", one(r'printf("DEBUG opened\nINFO closed\ntx 1\n")'))
+    done = t.run("conform", model, t.file("a.log", log), *options, status=1)
+    assert "mismatch: a.log:1" in done.stdout and "lack the text that --bind replaces" in done.stderr, done
+
+
+def check_any_key_brings_the_note_on_shortened_lines(t):
+    model = t.file("m.pml", one(r'if :: printf("a\n") :: printf("b after 1\n") :: printf("c after 1\n") fi'))
+    log = t.file("a.log", "k1 a\nk2 b after 7\nk3 c after 8\n")
+    done = t.run("conform", model, log, "--split", "^k[0-9]", "--ignore", "^k[0-9]", "--ignore", "after [0-9]+")
+    assert done.stderr.count("also shortens") == 1, done.stderr
+
+
 def junit(t):
     return [(case.get("name"), case[0].tag) for case in ElementTree.parse(t.folder / "r.xml").iter("testcase")]
 

@@ -125,6 +125,8 @@ struct log_check {
   struct level_facts *level;
   uint32_t number; /* of the log, from 1, and of the operand that names its first file */
   enum conform_verdict least_shown; /* lower verdicts get no explanation, trail or note */
+  bool skips_explanation;           /* of a mismatch, which will not be reported */
+  bool has_noted_shortened;         /* for this log, under any key */
   struct log_file *file;
   uint32_t n_files;
   struct keys *keys; /* NULL without --split */

@@ -71,10 +71,25 @@ static void note_selection(const struct log_check *c) {
              "%s: --only relies on text that was not found in the model's lines, so all "
              "of these count",
              r->log);
+  else if (c->only_needs_bound)
+    log_warn(c->runs, "note",
+             "%s: --only also selects the model's lines, which lack the text that --bind "
+             "replaces; select by text that both print",
+             r->log);
   else if (r->n_explained == 0 && r->n_alternatives == 0 &&
            c->runs->o->value[OPTION_ONLY_LINES].given)
     log_warn(c->runs, "note",
              "%s: --only also selects the model's lines, and may have left none", r->log);
+}
+
+static void note_shortened(struct log_check *c) {
+  if (c->shortened == NULL || c->has_noted_shortened)
+    return;
+  c->has_noted_shortened = true;
+  log_warn(c->runs, "note",
+           "%s: --ignore also shortens lines that the model prints, such as '%.200s'; what "
+           "it removes is not compared",
+           c->result->log, c->shortened);
 }
 
 void log_decide(struct log_check *c) {
@@ -89,15 +104,12 @@ void log_decide(struct log_check *c) {
     only_match_log(c);
   } while (runs_grow(r));
   const enum conform_verdict verdict = c->result->verdict;
+  if (verdict == CONFORM_YES && r->loaded.status == 0)
+    note_shortened(c);
   if (verdict < c->least_shown || r->loaded.status != 0)
     return;
   if (verdict == CONFORM_MISMATCH)
     note_selection(c);
-  if (verdict == CONFORM_YES && c->shortened != NULL)
-    log_warn(r, "note",
-             "%s: --ignore also shortens lines that the model prints, such as '%.200s'; what "
-             "it removes is not compared",
-             c->result->log, c->shortened);
   if (verdict >= CONFORM_VIOLATED &&
       r->o->value[OPTION_DIAGNOSTICS].number != OPTIONS_DIAGNOSTICS_TEXT)
     print_diagnostics(c);

@@ -1,7 +1,6 @@
-/* level.c - finds out whether the model prints a level. See conform.h.
+/* level.c - finds out whether the model prints a log level. See conform.h.
  *
- * A *level* is text that --ignore removes from a line, and without which --only would not
- * select it. The answers depend only on the model and the options, so all logs share them.
+ * The answers depend only on the model and the options, so all logs share them.
  */
 #include "cli/conform/conform.h"
 
@@ -72,12 +71,13 @@ static bool read_line(void *check, struct line_cursor *cursor, const char *text,
   return true;
 }
 
-/* An unfinished line counts too, since the run may never end it. */
+/* An unfinished line counts too, since the run may never end it. But if it holds nothing else,
+ * the level may be the beginning of another word, unless the run stops here. */
 static bool has_printed_level(void *check) {
   const struct log_check *c = check;
   struct lines *lines = &c->runs->lines;
-  lines_unfinished(lines, runs_position(c->runs));
-  if (lines->latest.needs_ignored)
+  const bool has_rest = lines_unfinished(lines, runs_position(c->runs)) != NULL;
+  if (lines->latest.needs_ignored && (has_rest || !runs_fire_all(&c->runs->reduced, NULL)))
     c->level->answer = LEVEL_PRINTED;
   return c->level->answer == LEVEL_PRINTED;
 }
@@ -106,9 +106,8 @@ enum level_answer level_search(struct log_check *c) {
   if (outcome == EXPLORATION_COMPLETE)
     return facts->answer = LEVEL_ABSENT;
   facts->message = arena_printf(r->loaded.arena,
-                                "%s in the search for a line of the model that --only selects "
-                                "by ignored text; if there is none, print each line by one "
-                                "printf, without what --ignore removes",
+                                "the search for a line of the model that --only selects by "
+                                "ignored text is incomplete: %s",
                                 r->limit);
   /* A later search may have more process slots, or allow longer lines. */
   if (!r->lacks_slots && r->lines.limit == NULL)

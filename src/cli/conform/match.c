@@ -359,7 +359,7 @@ static bool explain(struct log_check *c) {
 static void conclude_mismatch(struct log_check *c) {
   const struct log_cut cut = cuts_chosen(c->cuts);
   conclude(c, CONFORM_MISMATCH, cut, mismatch_text(c));
-  if (c->least_shown <= CONFORM_MISMATCH)
+  if (c->least_shown <= CONFORM_MISMATCH && !c->skips_explanation)
     (void)explain(c);
 }
 

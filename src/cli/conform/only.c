@@ -68,6 +68,14 @@ static void blame_dropped(const struct log_check *c) {
 
 /* ---- the lines to which --only applies ---- */
 
+/* Takes over the outcome of a copy of the check. */
+static void adopt(struct log_check *c, const struct log_check *copy) {
+  struct conformance *result = c->result;
+  *result = *copy->result;
+  *c = *copy;
+  c->result = result;
+}
+
 /* --only may still select some lines of the model. So unless the search rules that out, a log
  * that does not conform is also checked as usual, and the result that explains more stands. */
 static void match_in_log_alone(struct log_check *c) {
@@ -82,11 +90,23 @@ static void match_in_log_alone(struct log_check *c) {
     return;
   usual.result = &other;
   match_log(&usual);
-  if (other.verdict != CONFORM_YES && other.n_explained <= result->n_explained)
-    return;
-  *c = usual;
-  c->result = result;
-  *result = other;
+  if (other.verdict == CONFORM_YES || other.n_explained > result->n_explained)
+    adopt(c, &usual);
+}
+
+/* True if the log conforms with --only applied to the model's lines. That stands whether or not
+ * the model prints a level. Otherwise `c` is unchanged. */
+static bool try_as_usual(struct log_check *c) {
+  struct conformance other = *c->result;
+  struct log_check usual = *c;
+  usual.result = &other;
+  usual.skips_explanation = true;
+  match_log(&usual);
+  if (other.verdict != CONFORM_YES)
+    return false;
+  usual.skips_explanation = false;
+  adopt(c, &usual);
+  return true;
 }
 
 /* For a log whose lines are selected by a level (level.c). The model is searched for that only
@@ -95,34 +115,38 @@ static void match_in_log_alone(struct log_check *c) {
 static void match_by_level(struct log_check *c) {
   const struct log_check unchecked = *c;
   const struct conformance blank = *c->result;
-  struct conformance found = blank;
+  struct log_check alone = unchecked;
+  struct conformance of_alone = blank;
   const bool fits_formats = level_fits_formats(c);
   if (!fits_formats) {
     match_in_log_alone(c);
     if (c->shortened == NULL || !c->result->selects_in_log_alone)
       return;
-    found = *c->result;
-    *c->result = blank; /* the search may jump to the guard */
-  }
-  const enum level_answer answer = level_search(c);
-  if (answer == LEVEL_ABSENT && fits_formats) {
-    match_in_log_alone(c);
-  } else if (answer == LEVEL_ABSENT) {
-    *c->result = found;
-  } else {
+    of_alone = *c->result;
+    alone = *c;
+    alone.result = &of_alone;
     *c = unchecked;
-    if (answer == LEVEL_PRINTED)
-      match_log(c);
-    else
-      c->result->message = c->level->message;
+    *c->result = blank; /* a search may jump to the guard */
   }
+  const bool is_known = c->level->answer == LEVEL_ABSENT || c->level->answer == LEVEL_PRINTED;
+  if (!is_known && (fits_formats || c->runs->lines.has_wanted) && try_as_usual(c))
+    return;
+  const enum level_answer answer = level_search(c);
+  if (answer == LEVEL_PRINTED)
+    match_log(c);
+  else if (answer == LEVEL_UNDECIDED)
+    c->result->message = c->level->message;
+  else if (fits_formats)
+    match_in_log_alone(c);
+  else
+    adopt(c, &alone);
 }
 
 void only_match_log(struct log_check *c) {
-  if (c->only_needs_bound)
-    match_in_log_alone(c);
-  else if (c->only_needs_ignored)
+  if (c->only_needs_ignored)
     match_by_level(c);
+  else if (c->only_needs_bound)
+    match_in_log_alone(c);
   else
     match_log(c);
   if (c->result->verdict == CONFORM_MISMATCH && c->result->selects_in_log_alone)

@@ -126,6 +126,7 @@ static enum conform_verdict add_key(struct splitting *s, enum conform_verdict le
   c.least_shown = least_shown;
   s->line = 0;
   log_guarded(&c, check_key, s);
+  s->whole->has_noted_shortened = c.has_noted_shortened;
   all->n_explained += r.n_explained;
   if (r.verdict != CONFORM_YES) {
     r.key = lines_printable(arena, r.key);
