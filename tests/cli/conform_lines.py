@@ -267,7 +267,25 @@ def check_a_log_that_shows_the_level_needs_no_search_for_it(t):
     endless = r'printf("error\n"); do :: i++ :: j++ :: i + j == -5 -> printf("error\n") od'
     ticks = r'do :: x < 200 -> x++; printf("DEBUG tick\n") :: else -> break od; printf("INFO opened\n")'
     model = one(f"int i, j; if :: {endless} :: {ticks} fi")
-    assert verdict(t, model, "INFO opened\n", *BY_LEVEL, "--only", "error", "--max-states", "2000") == YES
+    limited = ["--only", "error", "--max-states", "2000"]
+    assert verdict(t, model, "INFO opened\n", *BY_LEVEL, *limited) == YES
+    ticks = r'do :: x < 200 -> x++; printf("%d tick\n", 200) :: else -> break od; printf("%d opened\n", 500)'
+    model = one(rf'int i, j; if :: printf("%d opened\n", 200) :: printf("%d tick\n", 200); {endless} :: {ticks} fi')
+    assert verdict(t, model, "500 opened\n", "--only", "^500", "--ignore", "^[0-9]+", *limited) == YES
+
+
+def check_a_level_that_the_formats_do_not_show(t):
+    """The line with the other level matches the log's first, so the wanted lines are not reached."""
+    cases = [("%e %e", "DEBUG, %s", "INFO, %s", "INFO", "INFO", "^(INFO|DEBUG) "),
+             ("%d %e", "1, %s", "-1, %s", "-1", "^-1", "^-?[0-9]+ ")]
+    for text, other, wanted, level, only, ignore in cases:
+        arguments = [other % "opened", other % "tick", wanted % "opened", wanted % "closed"]
+        model = "mtype = { INFO, DEBUG, opened, closed, tick };" + one(
+            "; ".join(rf'printf("{text}\n", {values})' for values in arguments))
+        logs = [f"{level} opened\n{level} {event}\n" for event in ("closed", "tick")]
+        for order in 1, -1:
+            found = verdicts(t, model, logs[::order], "--only", only, "--ignore", ignore)
+            assert found[::order] == ["conforms", "mismatch:2"], (text, order, found)
 
 
 def check_bound_text_does_not_hide_a_level(t):

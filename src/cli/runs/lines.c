@@ -244,6 +244,7 @@ bool lines_feed(struct lines *l, struct line_position *at, const char *text,
     if (is_whole && r->reads_emptied && l->latest.has_ignored)
       selected = l->latest.rest;
     l->has_wanted |= is_whole && l->latest.is_wanted;
+    l->has_shortened |= is_whole && l->latest.has_ignored;
     if (is_whole && l->latest.has_ignored && l->shortened.length == 0)
       text_puts(&l->shortened, line);
     if (selected != NULL && !r->read(r->context, &cursor, selected, is_whole, statement))

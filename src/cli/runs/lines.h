@@ -52,6 +52,7 @@ struct lines {
   struct text shortened;  /* the first line since lines_begin() that --ignore has changed */
   bool takes_all;         /* the caller may set it: lines count whatever --only says */
   bool has_wanted;        /* --only has matched a printed line since the caller cleared this */
+  bool has_shortened;     /* likewise, --ignore has changed one that counts */
   struct line_selection { /* by the latest lines_select() */
     char *rest;           /* what --ignore has left, even if it does not count */
     bool is_wanted;       /* by --only */
