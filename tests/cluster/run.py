@@ -217,17 +217,22 @@ def check_slurm_requeues_the_guides_job(t):
         lab.start_slurm()
         assert "--mpi=pmix" in lab.run(f"srun -N2 cairn check {WHEELS.format(20)} --mpi", [1])
         (lab.shared / "check.sh").write_text(block("#!/bin/sh"))
-        job = lab.run(block("sbatch").replace("MODEL", WHEELS.format(250))).split()[-1]
+        # The search must outlast both waits below by far, even on a fast machine. A byte allows too few teeth for that.
+        wheels = (INPUTS / "ranks-three-wheels.pml").read_text()
+        (lab.shared / "large.pml").write_text(wheels.replace("byte", "short"))
+        model = "large.pml -D TEETH=400 --plan none"
+        job = lab.run(block("sbatch").replace("MODEL", model)).split()[-1]
         log = lab.shared / f"slurm-{job}.out"
         for preemptions in 1, 2:
             await_true(lambda: lab.processes("node1", "cairn"), "the job to start")
             time.sleep(2)
             lab.run("srun -p high -N3 --exclusive true")
             assert log.read_text().count("this command resumes") == preemptions, log.read_text()
-            lab.run(f"scontrol update job={job} StartTime=now", None)  # Slurm would wait for two minutes
+            # Slurm would wait for two minutes. It kills a job that restarts in the second in which it was pre-empted.
+            lab.run(f"scontrol update job={job} StartTime=now+2seconds", None)
         await_true(lambda: "verified" in log.read_text(), "the verdict")
-        alone = lab.run(f"cairn check {WHEELS.format(250)} --quiet")
-        assert "15,625,000" in alone and alone in log.read_text(), log.read_text()
+        alone = lab.run(f"cairn check {model} --quiet")
+        assert "64,000,000" in alone and alone in log.read_text(), log.read_text()
 
 
 if __name__ == "__main__":
