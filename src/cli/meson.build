@@ -4,7 +4,7 @@ installed_only = is_browser ? files('browser.c') : files(
   'conform/bindings.c', 'conform/conform.c', 'conform/cuts.c', 'conform/decide.c', 'conform/fields.c', 'conform/formats.c',
   'conform/keys.c', 'conform/level.c', 'conform/log.c', 'conform/match.c', 'conform/mismatch.c',
   'conform/only.c', 'conform/reading.c', 'conform/report.c', 'conform/split.c', 'conform/spool.c',
-  'conform/stretches.c', 'conform/summary.c',
+  'conform/stretches.c', 'conform/summary.c', 'conform/words.c',
   'cover/choice.c', 'cover/collect.c', 'cover/cover.c', 'cover/files.c', 'cover/goals.c',
   'runs/invariants.c', 'runs/lines.c', 'runs/patterns.c', 'runs/runs.c', 'runs/search.c',
   'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/includers.c', 'editor/lsp.c',

@@ -5,12 +5,13 @@ import json
 import random
 import re
 import sys
+from collections import Counter
 from pathlib import Path
 from xml.etree import ElementTree
 
 from conform import YES, conform, one, verdict
 from conform_merge import merge, records
-from harness import large, main
+from harness import huge, large, main
 
 DOOR = one(r'end: do :: true -> printf("opened\n"); printf("closed\n") :: break od')
 ORDER = one(r'printf("0 opened\n"); if :: printf("0 paid\n") :: assert(x); printf("0 lost\n") fi')
@@ -245,9 +246,10 @@ def check_a_level_that_no_run_prints(t):
 
 
 def check_the_search_for_a_level(t):
-    """The model prints no level, but other text that --ignore removes."""
+    """A format could print the level, but no run does. --ignore also removes other text."""
     options = [*BY_LEVEL, "--ignore", "after [0-9]+"]
-    model = one(r'int i; printf("opened after %d\n", x); do :: i < 5000 -> i++ :: break od; printf("closed\n")')
+    model = "mtype = { INFO, opened };" + one(
+        r'int i; printf("%e after %d\n", opened, x); do :: i < 5000 -> i++ :: break od; printf("closed\n")')
     log = "INFO opened after 9\n"
     assert verdicts(t, model, [log, "INFO closed\n"], *options) == ["conforms", "mismatch:1"]
     assert t.run("conform", "m.pml", "0.log", *options).stderr.count("such as 'opened after 0'") == 1
@@ -255,6 +257,94 @@ def check_the_search_for_a_level(t):
     assert first["visited"] > 5000 > second["visited"], (first, second)
     result = conform(t, model, log, *options, "--max-states", "1000")
     assert result["verdict"] == "inconclusive" and "selects by ignored text" in result["message"], result
+
+
+def after_a_line(prints):
+    """If these print a level, the line `a` does not count, since it has none."""
+    return LEVELS + one(r'printf("a\n");' + prints)
+
+
+def check_a_level_from_any_values(t):
+    cases = [(r'printf("%d b\n", 500)', "500", "^500", "^[0-9]+"),
+             (r'printf("%d.%d b\n", 1, 2)', "1.2", r"^1\.2", "^[0-9.]+"),
+             (r'printf("%c%c b\n", 79, 75)', "OK", "^OK", "^[A-Z]+"),
+             (r'printf("%d b\n", -2147483647)', "-2147483647", "^-2147483647", r"^-\d+"),
+             (r'printf("%x b\n", 65261)', "feed", "^feed", "^f[a-f]+"),
+             (r'printf("%e:%e b\n", DEBUG, INFO)', "DEBUG:INFO", "^DEBUG:INFO", "^[A-Z:]+"),
+             (r'printf("%e b\n", 900)', "900", "^900", "^[0-9]+"),
+             (r'printf("%d%% b\n", 500)', "500%", "^500%", "^[0-9%]+"),
+             (r'printf("b%cINFO %d\n", 10, 1)', "INFO", "^INFO", "^[A-Z]+"),
+             (r'printf("IN%c\n", 0); printf("FO b\n")', "INFO", "^INFO", "^[A-Z]+"),
+             (r'printf("IN%c[%dmFO b\n", 27, 1)', "INFO", "^INFO", "^[A-Z]+"),
+             (r'printf("^[[1m \tIN#033[0mFO %d\n", 1)', "INFO", "^INFO", "^[A-Z]+")]
+    for prints, level, only, ignore in cases:
+        found = verdict(t, after_a_line(prints), f"{level} a\n", "--only", only, "--ignore", ignore)
+        assert found == ("mismatch", 1), (prints, found)
+
+
+def check_a_pattern_may_need_less_than_it_spells(t):
+    patterns = ["WARN|INFO", "^(WARN|INFO)", "^IN(?:X|FO)", "^IN(X|)FO", "INX?FO", "INX*FO", "INX{0,2}FO", "IN{1}FO",
+                "IN(XY)?FO", "I.FO", "I[NX]FO", r"I\wFO", r"\<INFO\>", r"\bINFO\b", "^^INFO", "^(^INFO)", "(?i)info",
+                r"\x49NFO", r"\111NFO", r"\QIN\EFO", r"I[\]XN]FO", "I[]XN]FO", "INFO(*ACCEPT)X", "IN(?#X)FO",
+                "(?x)IN FO #X", "X)|INFO", "INFO(?!X)", r"INX\E?FO"]
+    for only in patterns:
+        found = verdict(t, after_a_line(r'printf("INFO %d\n", 1)'), "INFO a\n", "--only", only, "--ignore", "^[A-Z]+")
+        assert found == ("mismatch", 1), (only, found)
+
+
+def check_formats_that_rule_out_a_level_need_no_search(t):
+    prints = r'printf("waiting "); printf("for %e %d\n", DEBUG, 30);'
+    model = "mtype = { DEBUG, IN, FO };" + one("int i;" + prints + r'do :: i++ :: i == -5 -> printf("never\n") od')
+    cases = [("INFO", "INFO", "^[A-Z]+ "), ("info", "info", r"^info "), ("30", "^(30|40)", r"^\d+"),
+             ("[WARN]", r"\[(?:INFO|WARN)]", r"\[\w+]"), ("INFO", "^[A-Z]{4} ", "^INFO")]
+    for level, only, ignore in cases:
+        options = ["--only", only, "--ignore", ignore, "--max-states", "1000"]
+        assert verdict(t, model, f"{level} waiting for DEBUG 30\n", *options) == YES, only
+
+
+def random_pattern(rng, depth=0):
+    items = ["I", "N", "F", "O", "IN", "FO", "5", "50", "-", "f", " ", "%", ".", "[NF]", r"\d", r"\b", "$"]
+    alternatives = []
+    for _ in range(rng.choice([1, 1, 2])):
+        sequence = rng.choice(["", "", "^"])
+        for _ in range(rng.randint(1, 3)):
+            item = f"({random_pattern(rng, depth + 1)})" if depth < 2 and rng.random() < 0.15 else rng.choice(items)
+            sequence += item + ("" if item in (r"\b", "$") else rng.choice([""] * 8 + ["?", "*", "+", "{0,2}"]))
+        alternatives.append(sequence)
+    return "|".join(alternatives)
+
+
+def random_print(rng):
+    values = {"%d": [5, 500, -50], "%x": [255, 80], "%o": [40], "%e": ["INFO", "DEBUG", 505],
+              "%c": [0, 10, 15, 27, 32, 70, 78]}
+    parts = rng.choices(["I", "N", "IN", "FO", "0", " ", "%%", "[0m", "^[[1m", r"\n", *values], k=rng.randint(1, 4))
+    arguments = "".join(f", {rng.choice(values[part])}" for part in parts if part in values)
+    return 'printf("' + "".join(parts) + rng.choice([r"\n", r"\n", ""]) + f'"{arguments});'
+
+
+def compare_with_the_search_for_a_level(t, n_models):
+    """A print of the level `@` that no run reaches enforces the search. It shows in the visited states."""
+    rng, outcomes = random.Random(n_models), Counter()
+    for _ in range(n_models):
+        prints = "".join(random_print(rng) for _ in range(rng.randint(1, 3)))
+        models = [after_a_line(rf'{prints} if :: x == 1 -> printf("{text}\n") :: else fi') for text in ("b", "@")]
+        for _ in range(5):
+            pattern = random_pattern(rng)
+            options = ["--only", "^@", "--only", pattern, "--ignore", "^@", "--ignore", pattern]
+            plain, searched = (conform(t, model, "@a\n", *options) for model in models)
+            assert plain["verdict"] == searched["verdict"], (prints, pattern, plain, searched)
+            outcomes[plain["verdict"], plain["visited"] < searched["visited"]] += 1
+    assert min(outcomes["conforms", True], outcomes["mismatch", False]) >= n_models // 2, outcomes
+
+
+@large
+def check_random_formats_hide_no_level(t):
+    compare_with_the_search_for_a_level(t, 20)
+
+
+@huge
+def check_many_random_formats_hide_no_level(t):
+    compare_with_the_search_for_a_level(t, 600)
 
 
 def check_the_beginning_of_a_word_is_no_level(t):
@@ -274,7 +364,7 @@ def check_a_log_that_shows_the_level_needs_no_search_for_it(t):
     assert verdict(t, model, "500 opened\n", "--only", "^500", "--ignore", "^[0-9]+", *limited) == YES
 
 
-def check_a_level_that_the_formats_do_not_show(t):
+def check_a_level_beside_another_argument(t):
     """The line with the other level matches the log's first, so the wanted lines are not reached."""
     cases = [("%e %e", "DEBUG, %s", "INFO, %s", "INFO", "INFO", "^(INFO|DEBUG) "),
              ("%d %e", "1, %s", "-1, %s", "-1", "^-1", "^-?[0-9]+ ")]

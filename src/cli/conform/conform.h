@@ -105,13 +105,24 @@ struct log_format {
   struct patterns bound;
 };
 
-enum level_answer { LEVEL_NOT_SEARCHED, LEVEL_ABSENT, LEVEL_PRINTED, LEVEL_UNDECIDED };
+enum level_answer {
+  LEVEL_UNKNOWN,
+  LEVEL_POSSIBLE, /* the formats do not rule it out */
+  LEVEL_ABSENT,
+  LEVEL_PRINTED,
+  LEVEL_UNDECIDED /* the search has reached a limit */
+};
 
 /* What level.c has found out about the model. It begins as zero. */
 struct level_facts {
-  bool has_read_formats, fits_formats;
   enum level_answer answer;
   const char *message; /* why it is undecided */
+};
+
+struct format_list { /* of some of the model's prints */
+  struct runs *runs;
+  const char **at;
+  uint32_t n, capacity;
 };
 
 struct log_place {
@@ -213,10 +224,15 @@ void only_match_log(struct log_check *);
 bool only_wants_dropped(const struct log_check *);
 void only_note_dropped(struct log_check *, struct log_place, const char *key, char *line);
 
-/* level.c: true if a format, with small values, prints a level or leaves a line unfinished. */
-bool level_fits_formats(const struct log_check *);
-/* Searches the model for a run that prints one. It never returns LEVEL_NOT_SEARCHED. */
+/* level.c: if the answer is unknown, sets it to absent or possible. */
+void level_read_formats(const struct log_check *);
+/* After that: searches for a run that prints a level, if one is possible. Returns one of the
+ * last three answers. */
 enum level_answer level_search(struct log_check *);
+
+/* words.c, for pattern_may_match(): false only if no line that these formats print, alone or
+ * together, has the word. */
+bool words_may_occur(void *format_list, const char *word);
 
 /* formats.c: true if the line counts, and the model's formats do not rule it out. */
 bool formats_may_print(const struct log_check *, const char *line);

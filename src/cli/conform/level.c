@@ -4,10 +4,7 @@
  */
 #include "cli/conform/conform.h"
 
-enum {
-  TRIED_VALUES = 256,  /* from 0: all names of an mtype, and all characters */
-  TRIED_ARGUMENTS = 32 /* of one print; later ones print nothing */
-};
+#include <assert.h>
 
 /* ---- formats ---- */
 
@@ -21,38 +18,51 @@ static bool has_level(struct lines *lines, const char *text) {
   return false;
 }
 
-/* True if text follows the last newline. Another print may then complete a level. */
-static bool leaves_line_unfinished(const char *format) {
+/* True if another print may continue its last line. A null character ends a print early. */
+static bool may_leave_line_unfinished(const char *format) {
   const char *newline = strrchr(format, '\n');
   const char *tail = newline == NULL ? format : newline + 1;
-  return tail[strspn(tail, " \t\r")] != '\0';
+  return tail[strspn(tail, " \t\r")] != '\0' || strstr(format, "%c") != NULL;
 }
 
-/* Gives all arguments the same value. */
-static bool format_may_have_level(struct lines *lines, const char *format) {
-  const int32_t n_values = strchr(format, '%') == NULL ? 1 : TRIED_VALUES;
-  int32_t argument[TRIED_ARGUMENTS];
-  for (int32_t value = 0; value < n_values; value++) {
-    for (int i = 0; i < TRIED_ARGUMENTS; i++)
-      argument[i] = value;
-    const struct inside_note print = {.n_values = TRIED_ARGUMENTS, .value = argument};
-    if (has_level(lines, lines_format(lines, format, &print)))
+static bool may_print_in_pieces(const struct ts_notes *notes) {
+  for (uint32_t i = 0; i < notes->n_statements; i++) {
+    const char *format = notes->statement[i].format;
+    if (format != NULL && may_leave_line_unfinished(format))
       return true;
   }
-  return leaves_line_unfinished(format);
+  return false;
 }
 
-bool level_fits_formats(const struct log_check *c) {
+static bool any_may_match(const struct patterns *patterns, struct format_list *formats) {
+  for (uint32_t i = 0; i < patterns->n; i++)
+    if (pattern_may_match(patterns->at[i], words_may_occur, formats))
+      return true;
+  return false;
+}
+
+/* A line that stands whole in a format is tested itself. Any other can have a level only if
+ * both options may match it. */
+static bool formats_allow_level(const struct log_check *c) {
   struct runs *r = c->runs;
-  struct level_facts *facts = c->level;
-  if (facts->has_read_formats)
-    return facts->fits_formats;
-  for (uint32_t i = 0; i < r->notes->n_statements && !facts->fits_formats; i++) {
+  const bool has_pieces = may_print_in_pieces(r->notes);
+  struct format_list varying = {.runs = r};
+  for (uint32_t i = 0; i < r->notes->n_statements; i++) {
     const char *format = r->notes->statement[i].format;
-    facts->fits_formats = format != NULL && format_may_have_level(&r->lines, format);
+    if (format == NULL)
+      continue;
+    if (has_pieces || strchr(format, '%') != NULL)
+      *ARENA_PUSH(c->arena, &varying) = format;
+    else if (has_level(&r->lines, format))
+      return true;
   }
-  facts->has_read_formats = true;
-  return facts->fits_formats;
+  return varying.n > 0 && any_may_match(&r->lines.only, &varying) &&
+         any_may_match(&r->lines.ignore, &varying);
+}
+
+void level_read_formats(const struct log_check *c) {
+  if (c->level->answer == LEVEL_UNKNOWN)
+    c->level->answer = formats_allow_level(c) ? LEVEL_POSSIBLE : LEVEL_ABSENT;
 }
 
 /* ---- runs ---- */
@@ -90,7 +100,8 @@ static bool end_search(void *check, const struct search_trail *path) {
 enum level_answer level_search(struct log_check *c) {
   struct runs *r = c->runs;
   struct level_facts *facts = c->level;
-  if (facts->answer != LEVEL_NOT_SEARCHED)
+  assert(facts->answer != LEVEL_UNKNOWN);
+  if (facts->answer != LEVEL_POSSIBLE)
     return facts->answer;
   lines_begin(&r->lines, (struct line_reader){read_line, c, .last = 1, .longest = c->longest,
                                               .reads_emptied = true});

@@ -83,7 +83,7 @@ static void match_in_log_alone(struct log_check *c) {
   struct conformance *result = c->result, other = *result;
   struct log_check usual = *c;
   lines->takes_all = result->selects_in_log_alone = true;
-  lines->has_wanted = lines->has_shortened = false;
+  lines->has_wanted = false;
   match_log(c);
   lines->takes_all = false;
   if (result->verdict == CONFORM_YES || (!lines->has_wanted && result->n_explained > 0))
@@ -109,45 +109,19 @@ static bool try_as_usual(struct log_check *c) {
   return true;
 }
 
-/* After match_in_log_alone(): true if its result may rest on a level that --ignore has removed
- * from the model's lines. For a log that conforms, only the run that prints it matters. */
-static bool may_have_lost_level(const struct log_check *c) {
-  return c->result->selects_in_log_alone &&
-         (c->result->verdict == CONFORM_YES ? c->shortened != NULL
-                                            : c->runs->lines.has_shortened);
-}
-
-/* For a log whose lines are selected by a level (level.c). The model is searched for that only
- * if there is a sign of it: in a format, or, since not all values are tried there, in the lines
- * that are compared with the log. */
+/* For a log whose lines are selected by a level (level.c). */
 static void match_by_level(struct log_check *c) {
-  const struct log_check unchecked = *c;
-  const struct conformance blank = *c->result;
-  struct log_check alone = unchecked;
-  struct conformance of_alone = blank;
-  const bool fits_formats = level_fits_formats(c);
-  if (!fits_formats) {
-    match_in_log_alone(c);
-    if (!may_have_lost_level(c))
-      return;
-    of_alone = *c->result;
-    alone = *c;
-    alone.result = &of_alone;
-    *c = unchecked;
-    *c->result = blank; /* a search may jump to the guard */
-  }
+  level_read_formats(c);
   const bool is_known = c->level->answer == LEVEL_ABSENT || c->level->answer == LEVEL_PRINTED;
   if (!is_known && try_as_usual(c))
     return;
   const enum level_answer answer = level_search(c);
   if (answer == LEVEL_PRINTED)
     match_log(c);
-  else if (answer == LEVEL_UNDECIDED)
-    c->result->message = c->level->message;
-  else if (fits_formats)
+  else if (answer == LEVEL_ABSENT)
     match_in_log_alone(c);
   else
-    adopt(c, &alone);
+    c->result->message = c->level->message;
 }
 
 void only_match_log(struct log_check *c) {

@@ -96,15 +96,22 @@ static size_t colour_length(const char *text) {
   return 0;
 }
 
+bool lines_may_begin_code(char byte) {
+  return byte == '\033' || byte == '\017' || byte == '#' || byte == '^' || byte == '\xC2' ||
+         byte == '\xE2' || byte == '\xEF';
+}
+
 /* The length of a code or an invisible character at the start of a text, or 0. `tput sgr0` may
  * write the byte 15. */
 static size_t code_length(const char *text) {
+  if (!lines_may_begin_code(*text))
+    return 0;
   if (*text == '\033')
     return escape_length(text);
   if (*text == '\xC2' || *text == '#' || *text == '^')
     return colour_length(text);
-  if ((unsigned char)*text < 0x80)
-    return *text == '\017' ? 1 : 0;
+  if (*text == '\017')
+    return 1;
   return strncmp(text, "\uFEFF", 3) == 0 || strncmp(text, "\u200B", 3) == 0 ? 3 : 0;
 }
 
@@ -244,7 +251,6 @@ bool lines_feed(struct lines *l, struct line_position *at, const char *text,
     if (is_whole && r->reads_emptied && l->latest.has_ignored)
       selected = l->latest.rest;
     l->has_wanted |= is_whole && l->latest.is_wanted;
-    l->has_shortened |= is_whole && l->latest.has_ignored;
     if (is_whole && l->latest.has_ignored && l->shortened.length == 0)
       text_puts(&l->shortened, line);
     if (selected != NULL && !r->read(r->context, &cursor, selected, is_whole, statement))

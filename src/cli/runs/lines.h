@@ -52,7 +52,6 @@ struct lines {
   struct text shortened;  /* the first line since lines_begin() that --ignore has changed */
   bool takes_all;         /* the caller may set it: lines count whatever --only says */
   bool has_wanted;        /* --only has matched a printed line since the caller cleared this */
-  bool has_shortened;     /* likewise, --ignore has changed one that counts */
   struct line_selection { /* by the latest lines_select() */
     char *rest;           /* what --ignore has left, even if it does not count */
     bool is_wanted;       /* by --only */
@@ -60,11 +59,11 @@ struct lines {
     bool needs_ignored;   /* --only matches the line, but not the rest */
     bool is_named;        /* an expression that is no exclusion matches */
   } latest;
+  struct patterns only, ignore;
   /* Private: */
   struct line_reader reader;
   struct arena *arena;
   struct arena *partial_arena, *spare_arena; /* `partial` is rebuilt in the second */
-  struct patterns only, ignore;
   struct text line, plain, selected, entry;
   struct inside inside;
   struct line_answer *cache;
@@ -82,6 +81,8 @@ void lines_keep_only(struct lines *, struct line_position *);
 
 /* Copies a line without a terminal's codes, invisible characters and the blanks around it. */
 char *lines_plain(struct lines *, struct text *to, const char *text, size_t length);
+/* True if a code or character that it removes or replaces can begin with this byte. */
+bool lines_may_begin_code(char);
 /* True if --only matches this very text, or is not given. */
 bool lines_is_wanted(const struct lines *, const char *text);
 /* What counts of a line, valid until the next call; NULL if nothing does. */

@@ -203,6 +203,111 @@ static const char *with_perl_anchors(struct arena *arena, const char *source) {
   return arena_printf(arena, "%s%s", done, source);
 }
 
+/* ---- the words that a match needs ---- */
+
+struct word_reader {
+  const char *at;
+  bool (*may_occur)(void *context, const char *word);
+  void *context;
+};
+
+struct word {
+  char at[PATTERN_WORD_BYTES + 1];
+  size_t length;
+};
+
+/* False if a construct may change the meaning of the characters around it, as (?i) and \x41 do,
+ * or if Perl may end a list elsewhere than end_of_list(). */
+static bool has_simple_syntax(const struct pattern *p) {
+  for (const char *c = p->source; (c = strchr(c, '\\')) != NULL && c[1] != '\0'; c += 2)
+    if (isalnum((unsigned char)c[1]) && strchr("AbBdDsStwWzZ", c[1]) == NULL)
+      return false;
+  for (const char *c = p->source; *c != '\0'; c = end_of_item(c) + 1) {
+    const char *end = end_of_item(c);
+    if (*c == '(' && (c[1] == '*' || (c[1] == '?' && c[2] != ':')))
+      return false;
+    if (*c == '[' && !p->is_posix &&
+        (end[-1] == '\\' || memchr(c + 1, '[', (size_t)(end - c)) != NULL))
+      return false;
+  }
+  return true;
+}
+
+/* The character of a word that an item stands for, or else a null character. */
+static char word_character(const char *item) {
+  if (*item == '^')
+    return '\n';
+  const bool is_escaped = *item == '\\';
+  const char c = item[is_escaped ? 1 : 0];
+  if (c < '!' || c > '~')
+    return '\0';
+  const bool is_special = is_escaped ? isalnum((unsigned char)c) || strchr("<>`'", c) != NULL
+                                     : strchr(".$[(*+?{", c) != NULL;
+  return (char)(is_special ? '\0' : c);
+}
+
+/* Empties the word. False if it cannot occur. */
+static bool end_word(const struct word_reader *r, struct word *word) {
+  const bool may_occur = word->length == 0 || r->may_occur(r->context, word->at);
+  *word = (struct word){0};
+  return may_occur;
+}
+
+static bool read_alternatives(struct word_reader *, struct word before);
+
+/* Reads an item, a group or a count. False if it is a group that cannot follow the word. */
+static bool read_item(struct word_reader *r, struct word before) {
+  const char *item = r->at;
+  bool may_match = true;
+  if (*item == '(') {
+    r->at += strlen(item[1] == '?' ? "(?:" : "(");
+    may_match = read_alternatives(r, before);
+    r->at += *r->at == ')' ? 1 : 0;
+  } else if (*item == '{') {
+    r->at += 1 + strspn(item + 1, "0123456789, \t");
+    r->at += *r->at == '}' ? 1 : 0;
+  } else {
+    r->at = end_of_item(item) + 1;
+  }
+  return may_match;
+}
+
+/* False if one alternative cannot follow the word. Whatever is repeated counts as optional. */
+static bool read_sequence(struct word_reader *r, struct word word) {
+  bool may_match = true;
+  while (*r->at != '\0' && *r->at != '|' && *r->at != ')') {
+    const char character = word_character(r->at);
+    const bool item_may_match = read_item(r, word);
+    const bool is_repeated = *r->at != '\0' && strchr("*+?{", *r->at) != NULL;
+    may_match &= item_may_match || is_repeated;
+    const bool extends_word = character != '\0' && !is_repeated;
+    if (character == '\n') /* ^^a needs only one start of a line */
+      may_match &= end_word(r, &word);
+    if (extends_word)
+      word.at[word.length++] = character;
+    if (!extends_word || word.length == PATTERN_WORD_BYTES)
+      may_match &= end_word(r, &word);
+  }
+  return may_match && end_word(r, &word);
+}
+
+/* Likewise for all alternatives up to a closing parenthesis or the end. */
+static bool read_alternatives(struct word_reader *r, struct word before) {
+  bool may_match = read_sequence(r, before);
+  while (*r->at == '|') {
+    r->at++;
+    may_match |= read_sequence(r, before);
+  }
+  return may_match;
+}
+
+/* The reader stops early at an unmatched parenthesis, which is a character in POSIX. */
+bool pattern_may_match(const struct pattern *p,
+                       bool (*may_occur)(void *context, const char *word), void *context) {
+  struct word_reader r = {p->source, may_occur, context};
+  return !has_simple_syntax(p) || read_alternatives(&r, (struct word){0}) || *r.at != '\0';
+}
+
 /* ---- keys ---- */
 
 enum variety { ONE_TEXT, LISTED_TEXTS, MANY_TEXTS };

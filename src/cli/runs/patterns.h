@@ -10,6 +10,8 @@
 
 #include "base/text.h"
 
+enum { PATTERN_WORD_BYTES = 32 }; /* pattern_may_match() divides a longer word */
+
 struct patterns {
   struct pattern **at;
   uint32_t n, capacity;
@@ -27,6 +29,11 @@ bool patterns_compile(struct loaded *, enum option, struct patterns *);
 bool pattern_matches(struct pattern *, const char *line);
 /* True if it only says which lines do not match, as ^(?!DEBUG) does. */
 bool pattern_is_exclusion(const struct pattern *);
+/* False only if it matches no line of some set, because every match needs a word that
+ * `may_occur` rules out for those lines. A word consists of visible ASCII characters, after a
+ * newline if it must begin the line. */
+bool pattern_may_match(const struct pattern *,
+                       bool (*may_occur)(void *context, const char *word), void *context);
 /* The first match that is not empty, from an offset on. */
 bool pattern_find(struct pattern *, const char *line, size_t from, struct pattern_match *);
 /* Removes all matches from the line. */
