@@ -275,6 +275,8 @@ def check_a_level_from_any_values(t):
              (r'printf("%d%% b\n", 500)', "500%", "^500%", "^[0-9%]+"),
              (r'printf("b%cINFO %d\n", 10, 1)', "INFO", "^INFO", "^[A-Z]+"),
              (r'printf("IN%c\n", 0); printf("FO b\n")', "INFO", "^INFO", "^[A-Z]+"),
+             (r'printf("IN%\n"); printf("FO b\n")', "INFO", "^INFO", "^[A-Z]+"),
+             ('printf("\u00c4 %d\\n", 1)', "\u00c4", "^\u00c4\u00d6?\\b", "^\u00c4"),
              (r'printf("IN%c[%dmFO b\n", 27, 1)', "INFO", "^INFO", "^[A-Z]+"),
              (r'printf("^[[1m \tIN#033[0mFO %d\n", 1)', "INFO", "^INFO", "^[A-Z]+")]
     for prints, level, only, ignore in cases:
@@ -290,13 +292,17 @@ def check_a_pattern_may_need_less_than_it_spells(t):
     for only in patterns:
         found = verdict(t, after_a_line(r'printf("INFO %d\n", 1)'), "INFO a\n", "--only", only, "--ignore", "^[A-Z]+")
         assert found == ("mismatch", 1), (only, found)
+    options = ["--only", r"IN{1\,2}FO|^INFO.a", "--ignore", "^[A-Z]+"]  # a count for glibc, but not for every C library
+    by_value, literal = (after_a_line(prints) for prints in (r'printf("INFO %d\n", 1)', r'printf("INFO 1\n")'))
+    assert verdict(t, by_value, "INFO a\n", *options) == verdict(t, literal, "INFO a\n", *options)
 
 
 def check_formats_that_rule_out_a_level_need_no_search(t):
     prints = r'printf("waiting "); printf("for %e %d\n", DEBUG, 30);'
     model = "mtype = { DEBUG, IN, FO };" + one("int i;" + prints + r'do :: i++ :: i == -5 -> printf("never\n") od')
     cases = [("INFO", "INFO", "^[A-Z]+ "), ("info", "info", r"^info "), ("30", "^(30|40)", r"^\d+"),
-             ("[WARN]", r"\[(?:INFO|WARN)]", r"\[\w+]"), ("INFO", "^[A-Z]{4} ", "^INFO")]
+             ("[WARN]", r"\[(?:INFO|WARN)]", r"\[\w+]"), ("INFO", "^[A-Z]{4} ", "^INFO"),
+             ("\u4fe1\u606f", "^\u4fe1\u606f", r"^\S+ (?=w)")]
     for level, only, ignore in cases:
         options = ["--only", only, "--ignore", ignore, "--max-states", "1000"]
         assert verdict(t, model, f"{level} waiting for DEBUG 30\n", *options) == YES, only

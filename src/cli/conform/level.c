@@ -18,11 +18,20 @@ static bool has_level(struct lines *lines, const char *text) {
   return false;
 }
 
-/* True if another print may continue its last line. A null character ends a print early. */
+/* True if another print may continue its last line. A null character ends a print early, and a
+ * newline after % is taken for a conversion. */
 static bool may_leave_line_unfinished(const char *format) {
-  const char *newline = strrchr(format, '\n');
-  const char *tail = newline == NULL ? format : newline + 1;
-  return tail[strspn(tail, " \t\r")] != '\0' || strstr(format, "%c") != NULL;
+  bool has_begun = false;
+  for (const char *c = format; *c != '\0'; c++) {
+    if (*c == '%' && c[1] != '\0') {
+      if (*++c == 'c')
+        return true;
+      has_begun = true;
+    } else if (*c != ' ' && *c != '\t') {
+      has_begun = *c != '\n' && *c != '\r';
+    }
+  }
+  return has_begun;
 }
 
 static bool may_print_in_pieces(const struct ts_notes *notes) {
@@ -118,7 +127,8 @@ enum level_answer level_search(struct log_check *c) {
     return facts->answer = LEVEL_ABSENT;
   facts->message = arena_printf(r->loaded.arena,
                                 "the search for a line of the model that --only selects by "
-                                "ignored text is incomplete: %s",
+                                "ignored text is incomplete: %s; to avoid that search, drop "
+                                "lines with --ignore instead",
                                 r->limit);
   /* A later search may have more process slots, or allow longer lines. */
   if (!r->lacks_slots && r->lines.limit == NULL)

@@ -217,7 +217,7 @@ struct word {
 };
 
 /* False if a construct may change the meaning of the characters around it, as (?i) and \x41 do,
- * or if Perl may end a list elsewhere than end_of_list(). */
+ * or if the end of a list or a count is in doubt. */
 static bool has_simple_syntax(const struct pattern *p) {
   for (const char *c = p->source; (c = strchr(c, '\\')) != NULL && c[1] != '\0'; c += 2)
     if (isalnum((unsigned char)c[1]) && strchr("AbBdDsStwWzZ", c[1]) == NULL)
@@ -226,6 +226,8 @@ static bool has_simple_syntax(const struct pattern *p) {
     const char *end = end_of_item(c);
     if (*c == '(' && (c[1] == '*' || (c[1] == '?' && c[2] != ':')))
       return false;
+    if (*c == '{' && c[1 + strspn(c + 1, "0123456789,")] != '}')
+      return false;
     if (*c == '[' && !p->is_posix &&
         (end[-1] == '\\' || memchr(c + 1, '[', (size_t)(end - c)) != NULL))
       return false;
@@ -233,17 +235,24 @@ static bool has_simple_syntax(const struct pattern *p) {
   return true;
 }
 
-/* The character of a word that an item stands for, or else a null character. */
-static char word_character(const char *item) {
+/* The byte of a word that an item stands for, or else 0. */
+static char word_byte(const char *item) {
   if (*item == '^')
     return '\n';
   const bool is_escaped = *item == '\\';
   const char c = item[is_escaped ? 1 : 0];
-  if (c < '!' || c > '~')
+  if (c == ' ' || iscntrl((unsigned char)c))
     return '\0';
   const bool is_special = is_escaped ? isalnum((unsigned char)c) || strchr("<>`'", c) != NULL
                                      : strchr(".$[(*+?{", c) != NULL;
   return (char)(is_special ? '\0' : c);
+}
+
+/* For the text after an item, which may be the first byte of a character in UTF-8. */
+static bool begins_with_repetition(const char *text) {
+  while ((*text & 0xC0) == 0x80)
+    text++;
+  return *text != '\0' && strchr("*+?{", *text) != NULL;
 }
 
 /* Empties the word. False if it cannot occur. */
@@ -264,8 +273,7 @@ static bool read_item(struct word_reader *r, struct word before) {
     may_match = read_alternatives(r, before);
     r->at += *r->at == ')' ? 1 : 0;
   } else if (*item == '{') {
-    r->at += 1 + strspn(item + 1, "0123456789, \t");
-    r->at += *r->at == '}' ? 1 : 0;
+    r->at = strchr(item, '}') + 1;
   } else {
     r->at = end_of_item(item) + 1;
   }
@@ -276,15 +284,15 @@ static bool read_item(struct word_reader *r, struct word before) {
 static bool read_sequence(struct word_reader *r, struct word word) {
   bool may_match = true;
   while (*r->at != '\0' && *r->at != '|' && *r->at != ')') {
-    const char character = word_character(r->at);
+    const char byte = word_byte(r->at);
     const bool item_may_match = read_item(r, word);
-    const bool is_repeated = *r->at != '\0' && strchr("*+?{", *r->at) != NULL;
+    const bool is_repeated = begins_with_repetition(r->at);
     may_match &= item_may_match || is_repeated;
-    const bool extends_word = character != '\0' && !is_repeated;
-    if (character == '\n') /* ^^a needs only one start of a line */
+    const bool extends_word = byte != '\0' && !is_repeated;
+    if (byte == '\n') /* ^^a needs only one start of a line */
       may_match &= end_word(r, &word);
     if (extends_word)
-      word.at[word.length++] = character;
+      word.at[word.length++] = byte;
     if (!extends_word || word.length == PATTERN_WORD_BYTES)
       may_match &= end_word(r, &word);
   }

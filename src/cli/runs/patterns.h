@@ -30,8 +30,8 @@ bool pattern_matches(struct pattern *, const char *line);
 /* True if it only says which lines do not match, as ^(?!DEBUG) does. */
 bool pattern_is_exclusion(const struct pattern *);
 /* False only if it matches no line of some set, because every match needs a word that
- * `may_occur` rules out for those lines. A word consists of visible ASCII characters, after a
- * newline if it must begin the line. */
+ * `may_occur` rules out for those lines. A word has no blank or control character, except
+ * for a newline in front if it must begin the line. */
 bool pattern_may_match(const struct pattern *,
                        bool (*may_occur)(void *context, const char *word), void *context);
 /* The first match that is not empty, from an offset on. */
