@@ -36,7 +36,7 @@ void pipes_keep_copies(void) {
   struct disk_file on_disk = {.disk = &disk};
   copies.owner = getpid();
   copies.file = system_memory_file();
-  if (copies.file < 0 && disk_append(&on_disk, NULL, 0))
+  if (copies.file < 0 && disk_extend(&on_disk, 0))
     copies.file = on_disk.fd;
   const int moved = fcntl(copies.file, F_DUPFD_CLOEXEC, LOWEST_DESCRIPTOR);
   if (moved >= 0) {

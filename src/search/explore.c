@@ -161,6 +161,8 @@ void engine_explore_run(struct worker *w) {
       submit(w, &range);
     else if (w->order->next(w->frontier, &open))
       expand(w, &open);
+    else if (s->disk.has_lost_data)
+      search_limit(s, SEARCH_MEMORY);
     else if (awaits_level(w))
       step_resolve(w, s->options->limit.states > 0 ? s->options->limit.states : UINT64_MAX);
     else if (!tree_resume(w))

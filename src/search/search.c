@@ -205,9 +205,11 @@ static void judge(struct search *s) {
 static void note_disk(struct search *s) {
   struct search_result *result = s->result;
   result->disk = s->disk;
-  if (s->disk.has_lost_data || s->has_lost_links)
-    search_limit(s, SEARCH_MEMORY);
-  if (s->has_lost_links && result->error.kind != SEARCH_NO_ERROR && !result->is_replayed)
+  if (!s->disk.has_lost_data && !s->has_lost_links)
+    return;
+  search_limit(s, SEARCH_MEMORY);
+  if (result->error.kind != SEARCH_NO_ERROR && !result->is_replayed &&
+      (s->has_lost_links || result->internal_error != NULL))
     result->internal_error = s->disk.error != 0 || result->ended_by == SEARCH_MEMORY
                                  ? search_path_lost
                                  : search_replay_stopped;

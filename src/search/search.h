@@ -88,6 +88,10 @@ struct search_migration {
 
 #define SEARCH_MAX_MIGRATIONS 4u
 
+/* `tree` hands out its states in a random order, in which they compress badly until their runs
+ * are merged. So it comes before `sorted` only if the disk has room for this many budgets. */
+#define SEARCH_AMPLE_DISK 4u
+
 /* The bytes per state that a store would need, extrapolated from the first states, with a
  * likely range. */
 struct search_estimate {

@@ -66,7 +66,7 @@ static void check_disk(const struct spool *s) {
   else if (s->loaded->status == 0)
     loaded_fail(s->loaded, EXIT_INCONCLUSIVE,
                 "%s: cannot keep its lines in %s: %s; set TMPDIR to another folder", s->log,
-                s->disk.folder, strerror(s->disk.error));
+                s->disk.folder, disk_error_text(&s->disk));
   arena_fail(s->arena);
 }
 

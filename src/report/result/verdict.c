@@ -334,7 +334,7 @@ static void print_failed_migration(const struct search_result *r, FILE *out) {
             number_bytes(r->disk.limit).at);
   else if (r->disk.error != 0)
     fprintf(out, "; the files in %s have failed: %s (--disk-folder)", r->disk.folder,
-            r->disk.error == DISK_DAMAGED ? "a block is damaged" : strerror(r->disk.error));
+            disk_error_text(&r->disk));
   else if (r->stats.memory.is_sorted && 2 * level_bytes > r->stats.memory.store.reserved)
     fprintf(out, "; the list of its %s levels stays in memory",
             number_grouped(r->stats.level.n).at);

@@ -44,21 +44,19 @@ bool search_may_sort(const struct search *s) {
          s->result->n_migrations < SEARCH_MAX_MIGRATIONS;
 }
 
-static bool has_disk(const struct search *s) {
-  return s->options->disk.folder != NULL && s->migration.probed_disk.error == 0;
-}
-
-/* `tree` hands out its states in a random order, in which they compress badly until their runs
- * are merged. Without a disk of this many budgets, that store is therefore left out. */
-static bool has_ample_disk(const struct search *s) {
-  enum { DISK_BUDGETS = 4 };
-  const uint64_t given = s->options->disk.limit;
-  const uint64_t limit = given > 0 ? given : s->migration.probed_disk.limit;
-  return has_disk(s) && (limit == 0 || limit / DISK_BUDGETS >= budget_limit(s->budget));
+/* Whether the disk has room for so many budgets. A forced migration (--move-after) may come
+ * before it is examined. */
+static bool disk_holds(const struct search *s, uint64_t budgets) {
+  const struct disk *given = &s->options->disk, *probed = &s->migration.probed_disk;
+  const uint64_t room = probed->folder != NULL ? probed->room
+                        : given->limit > 0     ? given->limit
+                                               : UINT64_MAX;
+  return given->folder != NULL && probed->error == 0 &&
+         room / budgets >= budget_limit(s->budget);
 }
 
 const struct store_kind *search_next_towards_sorted(const struct search *s) {
-  return has_ample_disk(s) && s->store_kind == store_kinds[0] ? store_by_name("tree")
+  return disk_holds(s, SEARCH_AMPLE_DISK) && s->store_kind == store_kinds[0] ? store_by_name("tree")
                                                               : sorted_kind();
 }
 
@@ -85,7 +83,7 @@ void search_hold_reserve(struct search *s) {
 /* Such a search would probably fill the disk, only to give the same advice. */
 static bool seems_unbounded(const struct search *s) {
   const struct search_options *o = s->options;
-  return has_disk(s) && o->disk.limit == 0 && o->store.migrate_after == 0 &&
+  return disk_holds(s, 1) && o->disk.limit == 0 && o->store.migrate_after == 0 &&
          !s->migration.follows_others && o->profile != NULL &&
          profile_is_growing(o->profile, o->profiled);
 }

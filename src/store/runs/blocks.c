@@ -6,18 +6,21 @@
 #include <assert.h>
 #include <stdlib.h>
 #include <zstd.h>
-#define XXH_INLINE_ALL
-#include <xxhash.h>
 
 enum {
   ENTRY_EXTRA = 64,      /* bounds what an entry takes besides its key */
   MIN_COMPRESSED = 1024, /* a shorter body is not worth the compressor's fixed cost */
   WINDOW_LOG = 15,       /* these two bound the compressor's memory, whatever the body's size */
   HASH_LOG = 12,
-  ZSTD_BYTES = 272 << 10, /* charged for what both contexts allocate */
   HEADER_COST = 300,
   BYTE_COST = 2 /* to decompress and scan */
 };
+
+/* Bounds what both contexts allocate. Zstandard 1.4.0 takes up to 405 KiB, and 1.5.4 takes 255.
+ */
+static size_t context_bytes(void) {
+  return (size_t)(ZSTD_versionNumber() >= 10504 ? 272 : 416) << 10;
+}
 
 size_t blocks_max_body(uint32_t max_key) {
   return (size_t)BLOCK_BYTES + max_key + ENTRY_EXTRA;
@@ -28,7 +31,7 @@ static size_t max_block(uint32_t max_key) {
 }
 
 size_t blocks_bytes(uint32_t max_key) {
-  return max_block(max_key) + ZSTD_BYTES;
+  return max_block(max_key) + context_bytes();
 }
 
 bool blocks_open(struct blocks *b) {
@@ -48,7 +51,7 @@ bool blocks_open(struct blocks *b) {
 }
 
 void blocks_close(struct blocks *b) {
-  assert(ZSTD_sizeof_CCtx(b->compressor) + ZSTD_sizeof_DCtx(b->decompressor) <= ZSTD_BYTES);
+  assert(ZSTD_sizeof_CCtx(b->compressor) + ZSTD_sizeof_DCtx(b->decompressor) <= context_bytes());
   ZSTD_freeCCtx(b->compressor);
   ZSTD_freeDCtx(b->decompressor);
   if (b->stored != NULL)
@@ -63,9 +66,13 @@ static uint8_t *stored_body(const struct blocks *b, const struct block_header *h
 
 static uint64_t header_checksum(const struct blocks *b, struct block_place place,
                                 const struct block_header *h) {
-  return XXH3_64bits_withSeed(b->stored + sizeof h->checksum,
-                              sizeof *h - sizeof h->checksum + h->last_size,
-                              place.serial * UINT64_C(0x9E3779B97F4A7C15) + place.offset);
+  return disk_checksum(b->stored + sizeof h->checksum,
+                       sizeof *h - sizeof h->checksum + h->last_size, place.serial, place.offset);
+}
+
+/* It needs no place, since the header's checksum covers it. */
+static uint64_t body_checksum(const struct blocks *b, const struct block_header *h) {
+  return disk_checksum(stored_body(b, h), h->stored_bytes, 0, 0);
 }
 
 bool block_build(struct blocks *b, struct block_place place, struct block_header *h,
@@ -79,7 +86,7 @@ bool block_build(struct blocks *b, struct block_place place, struct block_header
   if (bytes >= h->body_bytes)
     memcpy(to, body, h->body_bytes);
   h->stored_bytes = bits_min(bytes, h->body_bytes);
-  h->body_checksum = XXH3_64bits(to, h->stored_bytes);
+  h->body_checksum = body_checksum(b, h);
   memcpy(b->stored, h, sizeof *h);
   memcpy(b->stored + sizeof *h, last, h->last_size);
   h->checksum = header_checksum(b, place, h);
@@ -116,7 +123,7 @@ bool block_read_stored(struct blocks *b, struct block_place place,
   if (!stream_read(&b->pages, place.stream, place.offset + sizeof *h + h->last_size, to,
                    h->stored_bytes))
     return blocks_fail(b);
-  return XXH3_64bits(to, h->stored_bytes) == h->body_checksum || fail_as_damaged(b);
+  return body_checksum(b, h) == h->body_checksum || fail_as_damaged(b);
 }
 
 bool block_unpack(struct blocks *b, const struct block_header *h, uint8_t *body) {

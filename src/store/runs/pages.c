@@ -50,7 +50,7 @@ static bool take_from_file(struct pages *p, struct stream_page *page) {
     *page = p->free_in_file.at[--p->free_in_file.n];
     return true;
   }
-  *page = (struct stream_page){.offset = p->file.size};
+  *page = (struct stream_page){.offset = p->file.extent};
   return disk_extend(&p->file, p->page_bytes);
 }
 
@@ -69,16 +69,28 @@ static bool add_page(struct pages *p, struct stream *s) {
   return true;
 }
 
+/* For a page of the file that cannot be written. It has these bytes already. */
+static bool move_to_memory(struct pages *p, struct stream_page *page, size_t bytes) {
+  struct stream_page moved;
+  if (!take_from_memory(p, &moved))
+    return false;
+  const uint64_t offset = page->offset;
+  *page = moved;
+  return disk_read_raw(&p->file, offset, page->memory, bytes);
+}
+
 bool stream_append(struct pages *p, struct stream *s, const void *from, size_t bytes) {
   for (size_t done = 0; done < bytes;) {
     if (s->size == s->pages.n * p->page_bytes && !add_page(p, s))
       return false;
-    const struct stream_page *page = &s->pages.at[s->pages.n - 1];
+    struct stream_page *page = &s->pages.at[s->pages.n - 1];
     const size_t at = s->size % p->page_bytes, n = bits_min(bytes - done, p->page_bytes - at);
+    if (page->memory == NULL &&
+        !disk_write_raw(&p->file, page->offset + at, (const uint8_t *)from + done, n) &&
+        !move_to_memory(p, page, at))
+      return false;
     if (page->memory != NULL)
       memcpy(page->memory + at, (const uint8_t *)from + done, n);
-    else if (!disk_write(&p->file, page->offset + at, (const uint8_t *)from + done, n))
-      return false;
     s->size += n;
     done += n;
   }
@@ -94,8 +106,8 @@ bool stream_read(const struct pages *p, const struct stream *s, uint64_t offset,
     const size_t n = bits_min(bytes - done, p->page_bytes - at);
     if (page->memory != NULL)
       memcpy((uint8_t *)to + done, page->memory + at, n);
-    else
-      disk_read(&p->file, page->offset + at, (uint8_t *)to + done, n);
+    else if (!disk_read_raw(&p->file, page->offset + at, (uint8_t *)to + done, n))
+      return false;
     done += n;
   }
   return !p->file.disk->has_lost_data;
