@@ -31,24 +31,40 @@ struct search_found {
   uint64_t order;        /* breaks ties between errors of equal length */
 };
 
+/* The store to which the states are moving. */
+struct migration_target {
+  const struct store_kind *kind;
+  struct store_config config; /* the part of its configuration that is saved */
+  struct store *store;        /* NULL unless it is open */
+  struct store_work *work;
+};
+
 /* When and where the states migrate next, and the buffers for doing so. */
 struct search_migration_state {
   const struct store_kind *next;    /* the target, or NULL if there is none */
   uint64_t at;                      /* this many stored states force a migration */
   uint64_t check_at;                /* at this many, search_migrate_if_due() is called */
   const struct store_kind *refused; /* an attempt to migrate to this one failed */
-  bool stopped_compiler;            /* the C compiler was stopped to free its memory */
-  bool is_running;
+  /* A migration to this kind waits for a point at which the search can be saved; or NULL. */
+  const struct store_kind *due;
+  bool stopped_compiler;    /* the C compiler was stopped to free its memory */
   bool declines_sorting;    /* the store `sorted` has been ruled out */
-  struct disk probed_disk;  /* its limit or its error, as found when the reserve was made */
+  struct disk probed_disk;  /* its room or its error, as found when the reserve was made */
   bool follows_others;      /* another partition has migrated to it */
   uint64_t reserve;         /* bytes that are claimed for that migration */
   bool estimated;           /* the sizes of other stores were estimated, or that was tried */
   double earlier_omissions; /* expected false matches in earlier stores */
-  uint64_t cursor;          /* position of the migration in the old store */
   struct rows rows;         /* the states in transit */
   uint64_t *old_ref, *bits;
   size_t bytes;
+  /* The other members describe the running migration. The search keeps its old store until the
+   * end. */
+  bool is_running;
+  bool adds_marks; /* `store_has_marks` holds only for the target */
+  struct migration_target to;
+  uint64_t cursor;    /* the position in the old store */
+  uint64_t pass;      /* of a copy: how often it has gone through that store */
+  uint64_t next_open; /* the number of the first open state that `sorted` does not have yet */
 };
 
 /* Bytes that are charged to BUDGET_OPEN and BUDGET_PARENTS. Differences wrap around. */

@@ -125,6 +125,17 @@ static void finish_first_error(struct worker *w) {
   }
 }
 
+/* Runs a migration that is due, or that a checkpoint has interrupted, once the search can be
+ * saved. */
+static void migrate_in_slices(struct worker *w) {
+  struct search *s = w->search;
+  while (search_is_migrating(s) && w->order->can_save(w->frontier)) {
+    search_advance_migration(s);
+    worker_checkpoint(w);
+  }
+  w->attention |= search_is_migrating(s);
+}
+
 /* Periodic work between two expansions: limits, the tree, the engine, pauses and checkpoints.
  *
  * Any part of the search can set w->attention to have this called before the next expansion. */
@@ -139,6 +150,7 @@ static void housekeeping(struct worker *w) {
     if (w->engine->attend != NULL)
       w->engine->attend(w);
   }
+  migrate_in_slices(w);
   worker_pause(w);
   worker_checkpoint(w);
 }
@@ -156,6 +168,7 @@ void engine_explore_run(struct worker *w) {
   struct open_range range;
   struct open open;
   w->attention = s->options->checkpoint.visits > 0;
+  migrate_in_slices(w);
   while (!s->stop && !search_is_decided(s)) {
     if (w->order->ready(w->frontier, false, &range))
       submit(w, &range);

@@ -45,6 +45,7 @@ struct search_store_options {
   bool allow_lossy;   /* and then to stores that may miss states */
   bool may_sort;      /* or else to `sorted`, if rules_may_sort() holds */
   uint32_t scale;     /* for tests; as in struct store_config */
+  bool skips_tree;    /* it goes straight on to `sorted` or to a lossy store, where it may */
   /* for tests: migrate, or build the tree of open states, after this many states; 0: when
    * memory is short */
   uint64_t migrate_after;

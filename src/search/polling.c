@@ -84,9 +84,12 @@ void search_report(struct search *s) {
 
 /* Stops the search. With checkpoints, it first gets up to PATIENCE_SECONDS to write one.
  * Meanwhile `ending` holds the limit, and `attention` has the main loop write it before the
- * next expansion. */
+ * next expansion. The time in a migration does not count, since to end that would lose states.
+ */
 static void stop_after_checkpoint(struct worker *w, enum search_limit limit, double now) {
   struct worker_clock *clock = &w->clock;
+  if (w->search->migration.is_running)
+    clock->ends_by = now + PATIENCE_SECONDS;
   if (w->search->options->checkpoint.write == NULL ||
       (clock->ending != SEARCH_NO_LIMIT && now >= clock->ends_by)) {
     search_limit(w->search, limit);

@@ -2,8 +2,9 @@
  *
  * A search is saved between two expansions, when its order has no rows in flight. Each part has
  * one function that both saves and loads it (sink_pass). The head of the file holds what
- * decides how the parts are opened: the store that the states have migrated to, and whether the
- * tree of open states was built. The rest is loaded into parts that were opened as usual.
+ * decides how the parts are opened: the store that the states have migrated to or are migrating
+ * to, and whether the tree of open states was built. The rest is loaded into parts that were
+ * opened as usual.
  *
  * A resumed search continues with the same counts, order and random numbers as an uninterrupted
  * one. Only what depends on the clock or on free memory may happen at other moments.
@@ -80,13 +81,34 @@ enum {
   SAVED_CODEC = 8,
   SAVED_SAMPLES = 16,
   SAVED_PRUNED = 32,
-  SAVED_CANDIDATE_MARKS = 64
+  SAVED_CANDIDATE_MARKS = 64,
+  SAVED_MIGRATION = 128
 };
 
+/* What is needed to open a store as it was. */
+static void serialize_config(const struct store_kind **kind, struct store_config *config,
+                             struct sink *sink) {
+  serialize_store_kind(kind, sink);
+  sink_pass(sink, &config->parameter, sizeof config->parameter);
+  sink_pass(sink, &config->size, sizeof config->size);
+  sink_pass(sink, &config->hash_bits, sizeof config->hash_bits);
+  record_serialize(RECORD(rebuild_fields, 12), &config->rebuild, sink);
+  sink_pass(sink, &config->kept_bits, sizeof config->kept_bits);
+  sink_pass(sink, &config->states, sizeof config->states);
+  sink_pass(sink, &config->available, sizeof config->available);
+}
+
+static bool uses_halves(const struct search *s) {
+  return (s->store_kind->has & STORE_PAIRS) ||
+         (s->migration.is_running && (s->migration.to.kind->has & STORE_PAIRS));
+}
+
 bool search_serialize_head(struct search *s, struct sink *sink) {
-  struct store_config *config = &s->store_config;
-  uint8_t parts = (tree_is_built(s) ? SAVED_TREE : 0) | (s->store_has_marks ? SAVED_MARKS : 0);
-  if (s->halves != NULL && (s->halves->is_fixed || (s->store_kind->has & STORE_PAIRS)))
+  struct search_migration_state *m = &s->migration;
+  uint8_t parts = (tree_is_built(s) ? SAVED_TREE : 0) | (m->is_running ? SAVED_MIGRATION : 0);
+  if (s->store_has_marks && !m->adds_marks)
+    parts |= SAVED_MARKS;
+  if (s->halves != NULL && (s->halves->is_fixed || uses_halves(s)))
     parts |= SAVED_HALVES;
   if (s->codec != NULL && codec_phase(s->codec) != CODEC_LEARNING)
     parts |= SAVED_CODEC;
@@ -99,20 +121,19 @@ bool search_serialize_head(struct search *s, struct sink *sink) {
   if (sink_is_reading(sink))
     sink_stop_by(sink, worker_tick_overdue, s->worker);
   sink_section(sink, "search");
-  serialize_store_kind(&s->store_kind, sink);
-  sink_pass(sink, &config->parameter, sizeof config->parameter);
-  sink_pass(sink, &config->size, sizeof config->size);
-  sink_pass(sink, &config->hash_bits, sizeof config->hash_bits);
-  record_serialize(RECORD(rebuild_fields, 12), &config->rebuild, sink);
-  sink_pass(sink, &config->kept_bits, sizeof config->kept_bits);
-  sink_pass(sink, &config->states, sizeof config->states);
-  sink_pass(sink, &config->available, sizeof config->available);
+  serialize_config(&s->store_kind, &s->store_config, sink);
   sink_pass(sink, &parts, sizeof parts);
   s->resumes_tree = (parts & SAVED_TREE) && sink_is_reading(sink);
   s->resumes_samples = (parts & SAVED_SAMPLES) && sink_is_reading(sink);
   s->resumes_pruned = (parts & SAVED_PRUNED) && sink_is_reading(sink);
   s->marks_candidates = (parts & SAVED_CANDIDATE_MARKS) != 0;
-  s->store_has_marks = (parts & SAVED_MARKS) != 0;
+  if (sink_is_reading(sink))
+    s->store_has_marks = (parts & SAVED_MARKS) != 0;
+  m->is_running = (parts & SAVED_MIGRATION) != 0;
+  if (m->is_running) {
+    serialize_config(&m->to.kind, &m->to.config, sink);
+    sink_pass_number(sink, &m->pass);
+  }
   if (parts & SAVED_HALVES)
     serialize_halves(s, sink);
   if ((parts & SAVED_CODEC) && s->codec == NULL)
@@ -240,15 +261,31 @@ static bool serialize_samples(struct search *s, struct sink *sink) {
   return true;
 }
 
-static bool serialize_store(struct search *s, struct sink *sink) {
+static bool serialize_store(const struct store_kind *kind, struct store *store,
+                            struct sink *sink) {
   sink_section(sink, "store");
-  if (!(s->store_kind->has & STORE_SAVES))
+  if (!(kind->has & STORE_SAVES))
     sink_refuse(sink, "cannot hold a store of this kind");
   if (!sink_is_ok(sink))
     return false;
   if (sink_is_reading(sink))
-    return s->store_kind->load(s->store, sink);
-  s->store_kind->save(s->store, sink);
+    return kind->load(store, sink);
+  kind->save(store, sink);
+  return true;
+}
+
+/* The target of a running migration. If it is not `sorted`, it may yet need that as a rescue.
+ */
+static bool serialize_target(struct search *s, struct sink *sink) {
+  struct search_migration_state *m = &s->migration;
+  if (!m->is_running)
+    return true;
+  sink_pass_number(sink, &m->cursor);
+  sink_pass_number(sink, &m->next_open);
+  if (!serialize_store(m->to.kind, m->to.store, sink))
+    return false;
+  if (sink_is_reading(sink) && !store_defers(m->to.kind))
+    search_hold_reserve(s);
   return true;
 }
 
@@ -257,7 +294,8 @@ bool search_serialize(struct search *s, struct sink *sink) {
   if (!serialize_stats(s, sink))
     return false;
   serialize_notes(s->result, sink);
-  if (!serialize_store(s, sink) || !tree_serialize(s, sink))
+  if (!serialize_store(s->store_kind, s->store, sink) || !serialize_target(s, sink) ||
+      !tree_serialize(s, sink))
     return false;
   if (s->path_source.kind == PATH_FROM_PARENTS && !parents_serialize(&s->parents, sink))
     return false;

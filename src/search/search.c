@@ -67,6 +67,7 @@ static bool open_store(struct search *s) {
   config.codec = s->codec;
   config.shares_codec = s->is_partition;
   s->worker->stats.memory.is_sorted = search_defers(s);
+  s->store_config = config;
   return search_open_store(s->worker, s->store_kind, &config, &s->store, &s->worker->store);
 }
 
@@ -130,7 +131,8 @@ bool search_open_parts(struct search *s) {
         (struct watch){.events = WATCH_ANSWERED, .context = w, .answered = search_note_growth});
   if (s->options->watch != NULL)
     watches_add(&w->watches, *s->options->watch);
-  return resume == NULL || search_serialize(s, resume);
+  return resume == NULL || ((!s->migration.is_running || search_reopen_migration(s)) &&
+                            search_serialize(s, resume));
 }
 
 /* Engines allow this to be called twice. */
@@ -239,7 +241,8 @@ void search_conclude(struct search *s) {
                                          !result->stats.forgetting.caches;
   result->has_failed_event = w->lost > 0;
   result->store = s->store_kind;
-  result->next_kind = result->limit == SEARCH_MEMORY ? s->migration.next : NULL;
+  if (!result->migration_failed)
+    result->next_kind = result->limit == SEARCH_MEMORY ? s->migration.next : NULL;
 #ifndef NDEBUG
   check_sums(s);
 #endif

@@ -131,7 +131,7 @@ struct search_result {
   bool lacks_memory_here;  /* of a search on ranks: this one has caused SEARCH_MEMORY */
   bool migration_failed;   /* the last migration lost states and ended the search */
   bool seems_unbounded;    /* a growing variable has kept the states from migrating to disk */
-  /* the store that there was too little memory to migrate to; or NULL */
+  /* the target of that migration, or of one for which there was too little memory; or NULL */
   const struct store_kind *next_kind;
   struct disk disk;        /* of all partitions; without a folder if none was needed */
   uint64_t *truncated;     /* as in a batch (ts/abi.h), or NULL */

@@ -55,7 +55,8 @@ struct store_deferral {
 
   /* A migration fills a new store with these, in this order, except that the two kinds of
    * states may alternate. Links and open states come in the order of their numbers. Every state
-   * is adopted as stored, also an open one, and may be so more than once. */
+   * is adopted as stored, also an open one, and may be so more than once. The store can be
+   * saved between two calls. */
   void (*observe)(struct store *, const uint8_t *row, uint32_t length); /* a typical state */
   bool (*adopt_link)(struct store *, struct store_link);
   bool (*adopt_open)(struct store *, const uint8_t *row, uint32_t length);

@@ -481,6 +481,7 @@ INDEX_SIMD static void guess_simd(const struct store *s, const uint64_t *hash, u
 static void full_guess(struct store_work *work, struct rows *rows, uint32_t from, uint32_t to) {
   const struct store *s = work->store;
   const uint64_t *hash = rows->hash + from;
+  assert(!s->draining);
   if (s->index.simd)
     guess_simd(s, hash, to - from, rows->ref + from);
   else
@@ -742,7 +743,8 @@ static void full_save(const struct store *s, struct sink *sink) {
     sink_put_number(sink, s->review_at);
     encoded_save(s->encoded, sink);
   }
-  index_save(&s->index, sink);
+  if (!s->draining)
+    index_save(&s->index, sink);
   extra_save(&s->extra, sink, full_ids(s));
   vacant_save(&s->removed, sink);
 }
@@ -750,8 +752,8 @@ static void full_save(const struct store *s, struct sink *sink) {
 static bool full_load(struct store *s, struct sink *sink) {
   s->states = sink_take_number(sink);
   return vectors_load(&s->vectors, sink) && (!saves_encoded(s) || load_encoded(s, sink)) &&
-         index_load(&s->index, sink) && extra_load(&s->extra, sink, full_ids(s)) &&
-         vacant_load(&s->removed, sink);
+         (s->draining || index_load(&s->index, sink)) &&
+         extra_load(&s->extra, sink, full_ids(s)) && vacant_load(&s->removed, sink);
 }
 
 const struct store_kind store_full = {

@@ -189,6 +189,7 @@ static bool sorted_adopt_open(struct store *s, const uint8_t *row, uint32_t leng
 
 static bool sorted_adopt_stored(struct store *s, const uint8_t *row, uint32_t length) {
   const struct key key = keys_encode(&s->runs.keys, row, length);
+  s->runs.is_adopting = true; /* also after a checkpoint was loaded */
   return runs_add(&s->runs, &s->runs.stored, &(struct entry){.key = key}, key_hash(key));
 }
 

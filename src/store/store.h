@@ -219,7 +219,8 @@ struct store_kind {
   uint32_t (*each)(struct store_work *, uint64_t *cursor, struct rows *, uint64_t *bits);
   /* Discards the n states that each() has just returned, up to this cursor, and gradually frees
    * their memory. With 0 and 0 it frees only what each() does not need. Afterwards only each()
-   * from this cursor, release(), usage() and close() may be called. */
+   * from this cursor, release(), usage(), save() and close() may be called. Such a store is
+   * loaded into an empty one that has had the call with 0 and 0. */
   void (*release)(struct store_work *, uint64_t cursor, uint32_t n);
 
   /* STORE_LISTS: iterates over the refs and, unless `bits` is NULL, their bits, in an order

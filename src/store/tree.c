@@ -39,7 +39,6 @@ struct store {
   uint32_t low_bits[2]; /* bits of each number of a pair that go into the key's order */
   uint32_t order_mask;
   bool removes;        /* some state was ever removed */
-  bool draining;       /* release() has been called */
   uint64_t removed;    /* states removed since the last sweep */
   uint64_t work_bytes; /* of all workers, except what the parts count */
 };
@@ -370,7 +369,6 @@ static uint32_t tree_list(const struct store_work *work, uint64_t *cursor, uint6
 }
 
 static void tree_release(struct store_work *work, uint64_t cursor, uint32_t n) {
-  work->store->draining = true;
   cleary_release(&work->store->root, cursor, n);
 }
 
@@ -394,7 +392,7 @@ static bool check_root(void *context, const struct cleary_entry *entry) {
 
 static const char *tree_check(struct store_work *work) {
   const struct store *s = work->store;
-  if (s->draining)
+  if (s->root.draining)
     return NULL;
   const char *broken = cleary_check(&s->root);
   if (!broken && !s->one_leaf)

@@ -154,7 +154,10 @@ def check_auto_leaves_a_store_that_deleted_states_fill(t):
         answer = t.check(*words, *method)
         assert (answer["store_in_use"], answer["states"]["visited"]) == ("full", 300001), answer
     t.run("check", *words, *CACHE, "--checkpoint", "c,0.001", "--max-visits", "5000", status=3)
-    assert "--store full in a new search" in reach(t, *words, "--resume", "c")[0]
+    t.run("check", *words, "--resume", "c", "--checkpoint", "c,0.1", "--max-visits", "290000", status=3)
+    for saved in "c.1", "c":  # before and after the restart
+        answer = t.check(*words, "--resume", saved)
+        assert (answer["store_in_use"], answer["states"]["visited"]) == ("full", 300001), (saved, answer)
 
 
 @large

@@ -44,6 +44,7 @@ struct attempt {
   struct budget *view;
   struct division division; /* under --mpi */
   bool wants_more_ranks;    /* the scheduler has abandoned it for that reason */
+  bool is_repeated;         /* it has run out of memory, and another may get further */
   bool drops_fairness;      /* the search ignores --fairness */
   bool uses_closure;        /* it runs the stutter closure of the claim (ts/claim.h) */
   bool is_restricted;       /* it covers only some runs of the model (ts/restricted.h) */

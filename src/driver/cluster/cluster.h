@@ -44,12 +44,12 @@ struct cluster_command {
   struct division division;
   uint64_t patience; /* as in struct search_parallel_options */
   struct variant_key key;
-  uint64_t riders, watched;                       /* as for sharing_attach() */
-  double seconds;                                 /* time left; 0: there is no limit */
-  uint32_t distrusted;                            /* as in job/settings.h, */
-  bool is_unreduced, has_cycle, needs_full_store; /* like these */
-  bool allows_lossy;                              /* as in struct search_store_options */
-  bool resumes;                                   /* the search is the one in the checkpoint */
+  uint64_t riders, watched; /* as for sharing_attach() */
+  double seconds;           /* time left; 0: there is no limit */
+  uint32_t distrusted;      /* as in job/settings.h, */
+  bool is_unreduced, has_cycle, needs_full_store, skips_tree; /* like these */
+  bool allows_lossy;  /* as in struct search_store_options */
+  bool resumes;       /* the search is the one in the checkpoint */
   bool retires_first; /* no main search needs the first variant any more */
 };
 

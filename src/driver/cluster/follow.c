@@ -63,6 +63,7 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
   job->stop.deadline = command->seconds > 0 ? clock_now() + command->seconds + FOLLOW_DELAY : 0;
   job->settings.is_unreduced = command->is_unreduced;
   job->settings.needs_full_store = command->needs_full_store;
+  job->settings.skips_tree = command->skips_tree;
   job->settings.distrusted = command->distrusted;
   job->checkpoint->is_resumed = !command->resumes;
   task->effort.has_cycle = command->has_cycle;

@@ -200,6 +200,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   *search = methods;
   if (job->settings.needs_full_store)
     search->store.kind = store_by_name("full");
+  search->store.skips_tree = job->settings.skips_tree;
   search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
   search->store.scale = scale_factor();

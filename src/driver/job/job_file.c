@@ -75,6 +75,8 @@ struct saved { /* copies of the parts whose members are one record */
 #define FIELD(...) RECORD_FIELD(struct saved, __VA_ARGS__, RECORD_ADDED)
 static const struct record_field job_fields[] = {
     FIELD("distrusted", settings.distrusted),
+    FIELD("needs_full_store", settings.needs_full_store),
+    FIELD("skips_tree", settings.skips_tree),
     FIELD("audits", audit.audits),
     FIELD("partial", audit.partial),
     FIELD("sampled", audit.sampled),

@@ -89,6 +89,7 @@ static void prepare_ranks(struct job *job, const struct job_request *request,
       .distrusted = job->settings.distrusted,
       .is_unreduced = job->settings.is_unreduced,
       .needs_full_store = job->settings.needs_full_store,
+      .skips_tree = job->settings.skips_tree,
       .has_cycle = job->tasks.at[request->task].effort.has_cycle != 0,
       .resumes = checkpoint_is_pending(job->checkpoint),
       .retires_first = job->variants.first.is_retired};
@@ -295,15 +296,15 @@ static bool is_decisive(const struct job_tasks *tasks, const struct job_request 
          r->limit != SEARCH_INTERRUPTED;
 }
 
-/* Returns the attempt to report: the parallel one, if the sequential retry ran out of memory
- * even sooner. */
+/* Returns the attempt to report: the one that was repeated, if the retry ran out of memory even
+ * sooner. */
 static struct attempt *furthest(struct job_tasks *tasks, struct attempt *a) {
   struct job_task *task = tasks_of(tasks, a);
   struct attempt *before = task->attempt;
-  if (before == NULL || task->is_done || before->search.parallel.partitions == 0 ||
+  if (before == NULL || task->is_done || !before->is_repeated ||
       before->result.limit != SEARCH_MEMORY || a->result.limit != SEARCH_MEMORY ||
       a->result.error.kind != SEARCH_NO_ERROR || a->role != ATTEMPT_LEADING ||
-      a->result.stats.stored >= before->result.stats.stored)
+      outcome_reached(&a->result.stats) >= outcome_reached(&before->result.stats))
     return a;
   task->attempt = NULL;
   tasks_drop(tasks, a);

@@ -51,9 +51,22 @@ static bool may_fit_one_thread(const struct job *job, const struct job_request *
 }
 
 static bool may_fit_full_store(const struct plan *plan, const struct attempt *a) {
-  return a->search.store.migrates && a->search.checkpoint.resume == NULL &&
-         ts_external(plan->loaded->ts) == NULL &&
+  return a->search.store.migrates && ts_external(plan->loaded->ts) == NULL &&
          search_needs_full_store(&a->result, a->system.base->shape);
+}
+
+/* True if the states did not fit into `tree`, although a lossy store was allowed; or if they
+ * went there for a disk that had less room than it seemed. */
+static bool may_fit_without_tree(const struct plan *plan, const struct attempt *a) {
+  const struct search_result *r = &a->result;
+  if (r->ended_by != SEARCH_MEMORY || a->search.store.skips_tree ||
+      ts_external(plan->loaded->ts) != NULL)
+    return false;
+  if (a->search.store.allow_lossy)
+    return r->migration_failed && (r->next_kind->has & STORE_EXACT);
+  return r->stats.memory.is_sorted && r->n_migrations > 1 && r->disk.error > 0 &&
+         !r->disk.has_lost_data &&
+         r->disk.peak / SEARCH_AMPLE_DISK < budget_limit(plan->loaded->budget);
 }
 
 static uint32_t count_lanes(const struct plan *plan) {
@@ -82,7 +95,11 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
                                   const struct attempt *a) {
   const struct search_result *r = &a->result;
   if (a->role != ATTEMPT_LEADING || r->error.kind != SEARCH_NO_ERROR ||
-      !tasks_is_open(&job->tasks, request->task) || r->stats.memory.is_sorted)
+      !tasks_is_open(&job->tasks, request->task))
+    return RESTART_NONE;
+  if (!request->is_tentative && may_fit_without_tree(job->plan, a))
+    return RESTART_WITHOUT_TREE;
+  if (r->stats.memory.is_sorted)
     return RESTART_NONE;
   if (r->is_slow)
     return RESTART_SLOW_THREADS;
@@ -165,6 +182,7 @@ static void use_all_ranks(struct job *job, struct job_task *task, const struct a
 
 /* The attempt has run out of memory, and is reported if the next one gets less far. */
 static void keep_exhausted(struct job *job, struct attempt *a) {
+  a->is_repeated = true;
   checkpoint_note_exhausted(job->checkpoint, &a->search);
   job_keep(job, a, false);
   budget_trim();
@@ -174,6 +192,17 @@ static void use_full_store(struct job *job, struct attempt *a) {
   assert(!job->settings.needs_full_store);
   job->settings.needs_full_store = true;
   note_restart(job, "with --store full: parts of deleted states filled the store tree");
+  keep_exhausted(job, a);
+}
+
+static void skip_tree(struct job *job, struct attempt *a) {
+  char how[160];
+  snprintf(how, sizeof how, "without the store tree: %s%s",
+           a->search.store.allow_lossy ? "the states did not fit into it"
+                                       : "the files have failed: ",
+           a->search.store.allow_lossy ? "" : disk_error_text(&a->result.disk));
+  job->settings.skips_tree = true;
+  note_restart(job, how);
   keep_exhausted(job, a);
 }
 
@@ -236,6 +265,9 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     return;
   case RESTART_FULL_STORE:
     use_full_store(job, a);
+    return;
+  case RESTART_WITHOUT_TREE:
+    skip_tree(job, a);
     return;
   }
   /* No later search uses a variant that assumes a pilot's invariants or has too few process

@@ -19,12 +19,13 @@ enum restart {
   RESTART_WIDER_COUNTERS, /* a place of a net overflowed its counter (widen.h) */
   RESTART_MORE_MEMORY,    /* memory ran out while suspended searches held some */
   RESTART_FULL_STORE,     /* the shared parts of deleted states filled the store `auto` */
-  RESTART_ONE_THREAD,     /* automatic threads ran out of memory */
-  RESTART_ALL_RANKS,      /* some of the ranks ran out of memory */
-  RESTART_MORE_RANKS,     /* the symbolic engine has ended, and needs no more lenders */
-  RESTART_SLOW_THREADS,   /* automatic threads, or ranks, made poor progress */
-  RESTART_THREADS_AGAIN,  /* the sequential search that replaced them has found wide levels */
-  RESTART_AUDIT           /* one of its reductions has failed an audit; job_audit() says so */
+  RESTART_WITHOUT_TREE,  /* the store `auto` may get further if it does not go through `tree` */
+  RESTART_ONE_THREAD,    /* automatic threads ran out of memory */
+  RESTART_ALL_RANKS,     /* some of the ranks ran out of memory */
+  RESTART_MORE_RANKS,    /* the symbolic engine has ended, and needs no more lenders */
+  RESTART_SLOW_THREADS,  /* automatic threads, or ranks, made poor progress */
+  RESTART_THREADS_AGAIN, /* the sequential search that replaced them has found wide levels */
+  RESTART_AUDIT          /* one of its reductions has failed an audit; job_audit() says so */
 };
 
 /* True if the leader, with these statistics, is to give way to the threads that its task gave

@@ -10,6 +10,7 @@ struct job_settings {
   bool is_unreduced;          /* the reduced model did not compile */
   bool is_tied;               /* as in struct search_result */
   bool needs_full_store;      /* see search_needs_full_store() */
+  bool skips_tree;            /* as in struct search_store_options */
   bool suspends_none;         /* a search has run out of memory beside suspended ones */
   uint32_t distrusted;        /* enum ts_reduction: those that have failed an audit */
   bool distrusts_abstraction; /* that has failed one */

@@ -509,6 +509,7 @@ static const char *judge(struct methods *m, const struct options *o, struct load
       .explicit_option = options_are_symbolic(o) ? explicit_option(o, l, search) : NULL};
   l->merging = search->fairness == SEARCH_UNFAIR ? TS_MERGE_DEFAULT : TS_MERGE_FAIR;
   l->named = l->reductions | (l->wants_control && !search->reduce.automatic ? REDUCE_POR : 0u);
+  m->chooses_chain = search->reduce.automatic && !search->forget.chain;
   if (search->reduce.automatic)
     reductions_choose(l, search, &m->combination);
   m->automatic = search->reduce.automatic ? search->reduce.kind : NULL;

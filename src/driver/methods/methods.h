@@ -18,6 +18,7 @@ struct methods {
   const char *strategy_text;              /* of forgetting, or NULL */
   const char *reduce_text;                /* all that --reduce names, or NULL */
   const struct reduction_kind *automatic; /* what --reduce auto may choose, or NULL */
+  bool chooses_chain;                     /* it also decides on chain reduction */
   struct measure order_measure, progress;
   uint32_t order_expression;           /* index into loaded.measure, or TS_NONE */
   uint32_t first_progress, n_progress; /* likewise, for --progress */

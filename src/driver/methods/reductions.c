@@ -232,6 +232,13 @@ void reductions_choose_kind(struct search_options *search, const struct rules_ca
     reduce->kind = NULL;
 }
 
+void reductions_choose_chain(struct search_options *search, const struct rules_case *judged) {
+  search->forget.chain = false;
+  const rules_set before = rules_all_broken(judged);
+  search->forget.chain = true;
+  search->forget.chain = (rules_all_broken(judged) & ~before) == 0;
+}
+
 /* Enables a reduction of the model (enum ts_reduction), unless it would break a further
  * rule. */
 static void choose_model_reduction(struct loaded *l, struct rules_case *judged,
@@ -275,10 +282,8 @@ void reductions_choose(struct loaded *l, struct search_options *search,
       !l->o->value[OPTION_NO_PARENTS].given)
     choose_symmetry(l, search, *judged);
   l->merges_unless_counted = !merges && (l->reductions & REDUCE_MERGE);
-  const rules_set before = rules_all_broken(judged);
-  const bool chains = search->forget.chain;
-  search->forget.chain = true;
-  search->forget.chain = chains || (rules_all_broken(judged) & ~before) == 0;
+  if (!search->forget.chain)
+    reductions_choose_chain(search, judged);
 }
 
 /* The Fisher-Yates shuffle. The multiplication and shift scale 32 random bits to below i. */

@@ -19,6 +19,8 @@ void reductions_choose(struct loaded *, struct search_options *, struct rules_ca
 /* Selects this reduction, or none if it would break a further rule. */
 void reductions_choose_kind(struct search_options *, const struct rules_case *,
                             const struct reduction_kind *);
+/* Likewise for chain reduction. */
+void reductions_choose_chain(struct search_options *, const struct rules_case *);
 
 /* Applies --action-order to the loaded model. Returns an error message, or NULL. The ranks of
  * the actions are allocated in the arena. */

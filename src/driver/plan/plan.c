@@ -195,8 +195,8 @@ struct rules_case plan_case(const struct plan *p, const struct plan_task *task,
 }
 
 /* --reduce auto takes partial order reduction if it is sound for the task and can have an
- * effect.
- */
+ * effect. It chooses for each search, so that a resumed one gets the same, whatever --threads
+ * says then. */
 struct search_options plan_methods(const struct plan *p, const struct plan_task *task,
                                    uint32_t partitions) {
   struct search_options search = p->search;
@@ -216,6 +216,8 @@ struct search_options plan_methods(const struct plan *p, const struct plan_task 
     search.reduce.kind = NULL;
   else if (search.reduce.automatic)
     reductions_choose_kind(&search, &judged, p->methods.automatic);
+  if (p->methods.chooses_chain)
+    reductions_choose_chain(&search, &judged);
   return search;
 }
 

@@ -1,7 +1,8 @@
 /* threads.c - how many threads search, and which tasks get them. See threads.h.
  *
  * --threads N is mandatory, so plan.c checks it against the rules like any other method.
- * Automatic threads are optional: a task that would break a rule with them stays sequential.
+ * Automatic threads are optional: a task that would break a rule with them, or lose chain
+ * reduction, stays sequential.
  */
 #include "driver/plan/threads.h"
 
@@ -125,7 +126,7 @@ uint32_t threads_partitions(const struct plan *p, const struct plan_task *task) 
             p->loaded->ts->shape->claim[task->claim].description);
   if (plan_required_partitions(p, task) > 0 || p->ranks != NULL)
     return plan_required_partitions(p, task);
-  if (breaks_more(p, task, true))
+  if (breaks_more(p, task, true) || plan_methods(p, task, 0).forget.chain)
     return 0;
   const bool has_engine = plan_methods(p, task, 2).engine != NULL;
   return t->is_automatic && has_engine && t->n < THREADS_FOR_CYCLES ? 0 : t->n;

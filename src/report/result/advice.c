@@ -189,13 +189,13 @@ static void advise_plain_command(const struct outcome *run, struct advice *a) {
     fputs(", but with --disk SIZE", a->out);
 }
 
-/* Without size=, `auto` has tried both stores, unless it was resumed. */
+/* Without size=, `auto` has tried both stores. */
 static void advise_other_store(const struct outcome *run, struct advice *a) {
   const struct search_result *r = run->result;
   const struct search_options *o = run->search;
   const bool is_resumed = o->checkpoint.resume != NULL;
   const char *option;
-  if (o->store.migrates && o->forget.cache_size == 0 && !is_resumed)
+  if (o->store.migrates && o->forget.cache_size == 0)
     return;
   if (search_needs_full_store(r, run->shape))
     option = "--store full";

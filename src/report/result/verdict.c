@@ -341,8 +341,8 @@ static void print_failed_migration(const struct search_result *r, FILE *out) {
   else if (r->seems_unbounded)
     fputs("; a variable is still growing, so the states were not moved to disk", out);
   else if (r->migration_failed)
-    fprintf(out, "; states were on their way to the store %s, and not all arrived",
-            r->store->name);
+    fprintf(out, "; states were on their way to the store %s%s", r->next_kind->name,
+            r->ended_by == SEARCH_MEMORY ? ", and not all arrived" : "");
   else if (r->next_kind != NULL)
     fprintf(out, "; there was no room to move the states to the store %s", r->next_kind->name);
 }

@@ -121,12 +121,9 @@ static bool open_red_store(struct dfs_colouring *c, const struct store_kind *kin
                                       .size = s->options->store.size,
                                       .hash_bits = s->options->store.hash_bits,
                                       .rebuild = s->options->store.rebuild};
-  const struct store_config of_search = s->store_config;
   c->red_kind = kind;
-  const bool fine = rows_open(&c->probe, s->shape, s->budget, 1) &&
-                    search_open_store(c->worker, kind, &config, &c->red, &c->red_work);
-  s->store_config = of_search;
-  return fine;
+  return rows_open(&c->probe, s->shape, s->budget, 1) &&
+         search_open_store(c->worker, kind, &config, &c->red, &c->red_work);
 }
 
 static void close_red_store(struct dfs_colouring *c) {
@@ -168,6 +165,8 @@ static bool colouring_serialize(struct dfs_colouring *c, struct sink *sink) {
       array_serialize(sink, s->budget, BUDGET_OPEN, &flags, &c->flags_capacity, &n, 1);
   c->path = path;
   c->flags = flags;
+  if (s->migration.is_running)
+    sink_pass_count(sink, &c->n_migrated, c->n);
   if (!fine || c->in_store)
     return fine;
   if (!path_serialize(&c->cyan, sink))

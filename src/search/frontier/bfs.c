@@ -464,6 +464,9 @@ static bool bfs_serialize(struct frontier *f, struct sink *sink) {
     f->config.stats->level.begun = f->levels;
   if (!queue_serialize(&f->queue, f->config.shape, sink) || !serialize_levels(f, sink))
     return false;
+  const bool is_migrating = f->next.item_bytes > 0;
+  if (is_migrating && !queue_serialize(&f->next, f->config.shape, sink))
+    return false;
   f->rows.has_parents = f->config.uses_parents && knows_parent_refs(f);
   return f->origins.at == NULL || origins_serialize(&f->origins, f->expanded, sink);
 }

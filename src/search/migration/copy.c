@@ -6,17 +6,17 @@
  * larger than that of all of them. States with neighbouring refs share a half, so the copy
  * makes one pass over the store for each range of refs, and the automaton stays near its final
  * size. The old store is freed only at the end, so a copy that does not fit loses nothing.
+ *
+ * If the engine holds refs, it is shown the states in as many passes again.
  */
 #include "search/migration/estimate.h"
 #include "search/migration/migration.h"
-#include "search/polling.h"
 
 #include "base/system/sort.h"
 
 enum {
   COPY_PASSES = 64,
-  COPY_SAMPLE = 16 * COPY_PASSES, /* refs from which the ranges are chosen */
-  COPY_POLL = 1 << 10             /* calls of list() between two polls of the clock */
+  COPY_SAMPLE = 16 * COPY_PASSES /* refs from which the ranges are chosen */
 };
 
 /* In a store with STORE_LISTS, states with close refs are similar. */
@@ -49,7 +49,8 @@ static void choose_ranges(const struct search *s, uint64_t last[COPY_PASSES]) {
   last[COPY_PASSES - 1] = UINT64_MAX;
 }
 
-static bool put_rows(struct search *s, const struct migration_target *to, uint32_t n) {
+static bool put_rows(struct search *s, uint32_t n) {
+  const struct migration_target *to = &s->migration.to;
   search_hash_migrating(s, n);
   return to->kind->put(to->work, &s->migration.rows, 0, n) == n;
 }
@@ -69,55 +70,52 @@ static bool notify_engine(struct search *s, uint32_t n) {
   return true;
 }
 
-/* Passes the states whose refs are in [first, last] to the target, or to the engine if that is
- * NULL. False if memory ran out or the search was stopped. */
-static bool copy_range(struct search *s, const struct migration_target *to, uint64_t first,
-                       uint64_t last) {
-  struct rows *rows = &s->migration.rows;
-  uint64_t ref[STORE_DRAIN], cursor = 0;
+static bool is_copying(const struct search *s) {
+  return s->migration.pass < COPY_PASSES;
+}
+
+/* Goes on with the pass for the refs in [first, last], for about a slice. False if memory ran
+ * out. */
+static bool copy_range(struct search *s, uint64_t first, uint64_t last, bool *is_done) {
+  struct search_migration_state *m = &s->migration;
+  struct rows *rows = &m->rows;
+  uint64_t ref[STORE_DRAIN];
   rows->batch.n = 0;
-  for (uint32_t n = 1, lists = 1; n > 0 && !s->stop; lists++) {
-    n = s->store_kind->list(s->worker->store, &cursor, ref, NULL);
+  for (uint64_t left = COPY_PASSES * search_slice_states(s); left > 0;) {
+    const uint32_t n = s->store_kind->list(s->worker->store, &m->cursor, ref, NULL);
     for (uint32_t i = 0; i < n; i++) {
       /* Outside the range; a ref below `first` wraps around. */
       if (ref[i] - first > last - first)
         continue;
       const uint32_t at = rows->batch.n++;
-      s->migration.old_ref[at] = ref[i];
+      m->old_ref[at] = ref[i];
       rows->batch.edge[at].length =
           s->store_kind->get(s->worker->store, ref[i], rows_at(rows, at));
     }
-    if (rows->batch.n >= STORE_DRAIN || n == 0) {
-      if (!(to == NULL ? notify_engine(s, rows->batch.n) : put_rows(s, to, rows->batch.n)))
+    *is_done = n == 0;
+    left = n == 0 || n >= left ? 0 : left - n;
+    if (rows->batch.n >= STORE_DRAIN || left == 0) {
+      if (!(is_copying(s) ? put_rows(s, rows->batch.n) : notify_engine(s, rows->batch.n)))
         return false;
       rows->batch.n = 0;
     }
-    if (lists % COPY_POLL == 0)
-      worker_check_limits(s->worker);
-  }
-  return !s->stop;
-}
-
-static bool copy_all(struct search *s, const struct migration_target *to) {
-  uint64_t last[COPY_PASSES];
-  choose_ranges(s, last);
-  for (uint32_t i = 0; i < COPY_PASSES; i++) {
-    const bool is_empty = i > 0 && last[i] == last[i - 1];
-    if (!is_empty && !copy_range(s, to, i == 0 ? 0 : last[i - 1] + 1, last[i]))
-      return false;
   }
   return true;
 }
 
-/* After the copy, reports each state to the engine, and frees the index of the old store piece
- * by piece. That store can then only return states. False if memory ran out or the search was
- * stopped. */
-static bool retire_old_store(struct search *s) {
-  uint64_t ref[STORE_DRAIN], cursor = 0;
-  if (s->worker->engine->state_migrated != NULL && !copy_all(s, NULL))
+/* False if memory ran out or the search has stopped. */
+static bool copy_slice(struct search *s) {
+  struct search_migration_state *m = &s->migration;
+  const uint64_t i = m->pass % COPY_PASSES;
+  uint64_t last[COPY_PASSES];
+  choose_ranges(s, last);
+  bool is_done = i > 0 && last[i] == last[i - 1];
+  if (s->stop || (!is_done && !copy_range(s, i == 0 ? 0 : last[i - 1] + 1, last[i], &is_done)))
     return false;
-  for (uint32_t n; (n = s->store_kind->list(s->worker->store, &cursor, ref, NULL)) > 0;)
-    s->store_kind->release(s->worker->store, cursor, n);
+  if (is_done) {
+    m->pass++;
+    m->cursor = 0;
+  }
   return true;
 }
 
@@ -135,41 +133,56 @@ bool search_may_copy(const struct search *s, const struct store_kind *kind) {
   return frontier_fits(s, kind, budget_left_nominal(s->budget));
 }
 
-/* Copies the states, and returns whether the frontier and the engine can follow. */
-static bool fill_target(struct search *s, const struct migration_target *to) {
+static bool prepare_engine(struct search *s) {
   struct worker *w = s->worker;
-  if (!copy_all(s, to) || !frontier_fits(s, to->kind, budget_left(s->budget)))
-    return false;
-  return w->engine->begin_migration == NULL || w->engine->begin_migration(w, to->kind);
+  return w->engine->begin_migration == NULL ||
+         w->engine->begin_migration(w, s->migration.to.kind);
 }
 
-/* Builds the new store beside the old one. If that fails, nothing is left of it. */
-static bool build_target(struct search *s, struct migration_target *to) {
-  const struct store_config config = {0};
-  if (!search_open_store(s->worker, to->kind, &config, &to->store, &to->work))
-    return false;
-  if (fill_target(s, to))
-    return true;
+/* Frees the index of the old store piece by piece, which provides the memory for the frontier.
+ * That store can then only return states. */
+static bool prepare_frontier(struct search *s) {
+  struct worker *w = s->worker;
+  uint64_t ref[STORE_DRAIN], cursor = 0;
+  for (uint32_t n; (n = s->store_kind->list(w->store, &cursor, ref, NULL)) > 0;)
+    s->store_kind->release(w->store, cursor, n);
+  return w->order->migrate(w->frontier, s->migration.to.kind);
+}
+
+static void install_copy(struct search *s, bool has_engine_followed) {
+  struct worker *w = s->worker;
+  const bool is_prepared = has_engine_followed && prepare_frontier(s);
+  search_install_target(s);
+  if (!w->order->use(w->frontier, s->store_kind, w->store) || !is_prepared)
+    search_fail_migration(s, s->store_kind);
+}
+
+static void abandon_copy(struct search *s) {
+  struct migration_target *to = &s->migration.to;
   search_correct_estimate(s, to->kind, to->store);
   search_discard_target(to);
-  return false;
+  s->migration.refused = to->kind;
 }
 
-/* Freeing the old index provides the memory for the frontier. */
-bool search_move_by_copying(struct search *s, const struct store_kind *kind) {
-  struct worker *w = s->worker;
-  const struct store_config old_config = s->store_config;
-  struct migration_target to = {.kind = kind};
-  if (!build_target(s, &to)) {
-    s->store_config = old_config;
+void search_begin_copying(struct search *s, const struct store_kind *kind) {
+  s->migration.to = (struct migration_target){.kind = kind};
+  if (!search_open_target(s))
     s->migration.refused = kind;
-    return false;
-  }
-  const bool is_prepared = retire_old_store(s) && w->order->migrate(w->frontier, kind);
-  search_install_target(s, &to);
-  const bool is_in_use = w->order->use(w->frontier, kind, to.work);
-  s->result->migration_failed = !is_prepared || !is_in_use;
-  if (s->result->migration_failed)
-    search_limit(s, SEARCH_MEMORY);
-  return !s->result->migration_failed;
+}
+
+void search_continue_copying(struct search *s) {
+  const struct store_kind *kind = s->migration.to.kind;
+  const bool was_copying = is_copying(s);
+  bool fine = copy_slice(s);
+  if (fine && was_copying && !is_copying(s))
+    fine = frontier_fits(s, kind, budget_left(s->budget)) && prepare_engine(s);
+  const uint64_t passes = s->worker->engine->state_migrated == NULL ? 1 : 2;
+  if (!fine && was_copying)
+    abandon_copy(s);
+  else if (!fine || s->migration.pass == passes * COPY_PASSES)
+    install_copy(s, fine);
+}
+
+bool search_reopen_copying(struct search *s) {
+  return search_open_target(s) && (is_copying(s) || prepare_engine(s));
 }

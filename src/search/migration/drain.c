@@ -6,12 +6,9 @@
  * reports that.
  */
 #include "search/migration/migration.h"
-#include "search/polling.h"
 #include "search/reduce/apply.h"
 
 #include <string.h>
-
-enum { DRAIN_POLL = 1 << 14 /* migrated states between two polls of the clock */ };
 
 /* ---- preparation ---- */
 
@@ -28,9 +25,9 @@ static bool is_worthwhile(const struct search *s, const struct store_kind *kind)
 
 /* If the engine refuses, the frontier is depth-first and has nothing to undo. That refusal is
  * final, because each attempt may cost a pass over the whole path. */
-bool search_prepare_drain(struct search *s, const struct store_kind *kind) {
+static bool prepare_parts(struct search *s, const struct store_kind *kind) {
   struct worker *w = s->worker;
-  if (!is_worthwhile(s, kind) || !w->order->migrate(w->frontier, kind))
+  if (!w->order->migrate(w->frontier, kind))
     return false;
   if (w->engine->begin_migration != NULL && !w->engine->begin_migration(w, kind)) {
     s->migration.refused = kind;
@@ -39,23 +36,25 @@ bool search_prepare_drain(struct search *s, const struct store_kind *kind) {
   return true;
 }
 
+bool search_prepare_drain(struct search *s, const struct store_kind *kind) {
+  return is_worthwhile(s, kind) && prepare_parts(s, kind);
+}
+
 /* Frees what the old store needs only for lookups, and opens the new one. False if memory ran
  * out. */
-static bool open_target(struct search *s, struct migration_target *to) {
+static bool open_target(struct search *s) {
   struct worker *w = s->worker;
-  struct store_usage usage;
-  s->store_kind->usage(s->store, &usage);
-  const struct store_config config = {.kept_bits = usage.kept_bits,
-                                      .states = w->stats.stored,
-                                      .available =
-                                          usage.reserved + budget_left_nominal(s->budget)};
-  if (search_wants_marks(s, to->kind) && w->order->first_open(w->frontier) != STORE_NONE) {
-    s->store_has_marks = true;
+  if (!s->store_has_marks && search_wants_marks(s, s->migration.to.kind) &&
+      w->order->first_open(w->frontier) != STORE_NONE) {
+    s->migration.adds_marks = s->store_has_marks = true;
     s->store_bits = PROVISO_MARK_BITS;
   }
-  s->migration.cursor = 0;
   s->store_kind->release(w->store, 0, 0); /* no states yet, only the index */
-  return search_open_store(w, to->kind, &config, &to->store, &to->work);
+  return search_open_target(s);
+}
+
+bool search_reopen_draining(struct search *s) {
+  return prepare_parts(s, s->migration.to.kind) && open_target(s);
 }
 
 /* ---- the states ---- */
@@ -118,65 +117,67 @@ static bool put_drained(struct search *s, const struct migration_target *to) {
   return true;
 }
 
-/* Moves all states into the new store. False if memory ran out or the search was stopped. */
-static bool transfer_states(struct search *s, const struct migration_target *to) {
-  uint32_t since_poll = 0;
-  s->migration.rows.batch.capacity = MIGRATION_ROWS;
-  for (uint32_t n = take_rows(s); n > 0; n = take_rows(s)) {
-    if (!put_drained(s, to))
-      return false;
-    since_poll += n;
-    if (since_poll >= DRAIN_POLL) {
-      since_poll = 0;
-      worker_check_limits(s->worker);
-      if (s->stop)
-        return false;
-    }
-  }
-  return true;
-}
-
 /* ---- the outcomes ---- */
 
 /* Ends the migration with the store that is installed, which is not `sorted`. */
-static void use_installed(struct search *s, bool has_lost_states) {
-  s->result->migration_failed = has_lost_states;
+static void use_installed(struct search *s) {
   s->worker->order->use(s->worker->frontier, s->store_kind, s->worker->store);
 }
 
-/* The new store could not be opened, so all states are in the old one. True if `sorted` has
- * taken them. */
-static bool rescue_unmoved(struct search *s, const struct open_range *range) {
-  const bool is_rescued = search_move_to_sorted(s, range, NULL);
-  if (!search_defers(s))
-    use_installed(s, false);
-  return is_rescued;
+/* The new store could not be opened, so all states are in the old one. But that can no longer
+ * look them up. */
+static void rescue_unmoved(struct search *s, const struct open_range *range) {
+  const struct store_kind *kind = s->migration.to.kind;
+  search_begin_sorting(s, range, NULL);
+  if (s->migration.to.store != NULL || search_defers(s))
+    return;
+  use_installed(s);
+  search_fail_migration(s, kind);
 }
 
-/* The transfer has stopped halfway. True if `sorted` has taken the states of both stores. */
-static bool rescue_partial(struct search *s, const struct migration_target *partial,
-                           const struct open_range *range) {
-  const bool is_rescued = search_move_to_sorted(s, range, partial);
+/* The transfer has stopped halfway. A checkpoint cannot hold three stores, so `sorted` takes
+ * the states of both in one go. */
+static void rescue_partial(struct search *s, const struct open_range *range) {
+  struct search_migration_state *m = &s->migration;
+  struct migration_target partial = m->to;
+  m->to.store = NULL;
+  search_begin_sorting(s, range, &partial);
+  while (m->to.store != NULL)
+    search_continue_sorting(s, range, &partial);
   if (search_defers(s)) {
-    search_discard_target(partial);
-  } else {
-    search_install_target(s, partial);
-    use_installed(s, true);
+    search_discard_target(&partial);
+    return;
   }
-  return is_rescued;
+  m->to = partial;
+  search_install_target(s);
+  use_installed(s);
+  search_fail_migration(s, partial.kind);
 }
 
-bool search_move_by_draining(struct search *s, const struct store_kind *kind,
-                             const struct open_range *range) {
-  struct migration_target to = {.kind = kind};
-  const bool is_open = open_target(s, &to);
-  if (is_open && transfer_states(s, &to)) {
-    search_install_target(s, &to);
-    use_installed(s, false);
-    return true;
+void search_begin_draining(struct search *s, const struct store_kind *kind,
+                           const struct open_range *range) {
+  struct store_usage usage;
+  s->store_kind->usage(s->store, &usage);
+  s->migration.to = (struct migration_target){
+      .kind = kind,
+      .config = {.kept_bits = usage.kept_bits,
+                 .states = s->worker->stats.stored,
+                 .available = usage.reserved + budget_left_nominal(s->budget)}};
+  if (!open_target(s))
+    rescue_unmoved(s, range);
+}
+
+void search_continue_draining(struct search *s, const struct open_range *range) {
+  s->migration.rows.batch.capacity = MIGRATION_ROWS;
+  for (uint64_t moved = 0; moved < search_slice_states(s); moved += s->migration.rows.batch.n) {
+    if (!s->stop && take_rows(s) == 0) {
+      search_install_target(s);
+      use_installed(s);
+      return;
+    }
+    if (s->stop || !put_drained(s, &s->migration.to)) {
+      rescue_partial(s, range);
+      return;
+    }
   }
-  const bool is_rescued = is_open ? rescue_partial(s, &to, range) : rescue_unmoved(s, range);
-  if (!is_rescued)
-    search_limit(s, SEARCH_MEMORY);
-  return is_rescued;
 }

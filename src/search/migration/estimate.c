@@ -189,6 +189,12 @@ static double current_size(const struct search *s) {
   return (double)usage.bytes / (double)usage.states;
 }
 
+bool search_may_gain(const struct search *s, const struct store_kind *kind) {
+  const double now = s->result->n_migrations == 0 ? current_size(s) : 0;
+  const double then = search_estimated(s->result, kind);
+  return now == 0 || (then > 0 && then < ESTIMATE_CLEARLY * now);
+}
+
 const struct store_kind *search_better_store(const struct search *s,
                                              const struct store_kind *next) {
   const struct search_result *r = s->result;

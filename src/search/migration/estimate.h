@@ -33,6 +33,9 @@ bool search_allows_store(const struct search *, const struct store_kind *);
 const struct store_kind *search_better_store(const struct search *,
                                              const struct store_kind *next);
 
+/* False if the first store has an estimate, and this kind is not known to take clearly less. */
+bool search_may_gain(const struct search *, const struct store_kind *);
+
 /* Inserts the estimate for a store in sorted order. The array must not be full, and
  * curve_seen() must not be 0. */
 void search_add_estimate(struct search_result *, const struct store_kind *,

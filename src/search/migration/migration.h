@@ -1,17 +1,17 @@
-/* migration.h - moves a running search to another store. */
+/* migration.h - moves a running search to another store.
+ *
+ * Each of the three methods has a function that begins it, and one that continues it for a
+ * slice of a few milliseconds. It is under way as long as migration.to is open. If it ends with
+ * states lost, it sets the limit and `migration_failed`, and the store must not be used again.
+ * A third function repeats the beginning on the empty parts of a resumed search, so that these
+ * have the form in which they were saved.
+ */
 #ifndef CAIRN_SEARCH_MIGRATION_MIGRATION_H
 #define CAIRN_SEARCH_MIGRATION_MIGRATION_H
 
 #include "search/core.h"
 
 enum { MIGRATION_ROWS = 2 * STORE_DRAIN /* the capacity of migration.rows */ };
-
-/* The store to which the states are moving. */
-struct migration_target {
-  const struct store_kind *kind;
-  struct store *store;
-  struct store_work *work;
-};
 
 /* move.c */
 
@@ -27,8 +27,21 @@ bool search_migrate(struct search *, struct rows *, uint32_t from, uint32_t to);
 bool worker_reclaim(struct worker *);
 /* As worker_reclaim(), for a queue in any state: it migrates only to `sorted`, or spills. */
 bool worker_relieve_queue(struct worker *);
-/* Between two steps: migrates to `sorted` if it can, because another partition has. */
+/* Between two steps: as search_migrate(), except that a search which writes checkpoints only
+ * sets migration.due. */
+void search_request_migration(struct search *);
+/* Likewise for the store `sorted`, because another partition has migrated to it. */
 void search_follow_to_sorted(struct search *);
+/* Whether a migration is due or running. */
+static inline bool search_is_migrating(const struct search *s) {
+  return s->migration.due != NULL || s->migration.is_running;
+}
+/* Begins or continues that for one slice. The search must be at a point where it can be saved,
+ * and may then only be saved until the migration is over. If it has stopped, this ends it. */
+void search_advance_migration(struct search *);
+/* Opens migration.to, whose kind and configuration are those of a checkpoint, when all other
+ * parts are open and empty. False if memory ran out. */
+bool search_reopen_migration(struct search *);
 
 /* next_store.c */
 
@@ -51,13 +64,14 @@ void search_await_memory(struct search *, uint64_t bytes);
 
 /* drain.c */
 
-/* Prepares the frontier and the engine for search_move_by_draining(). False if either refuses,
- * or if the migration would gain too little. */
+/* Prepares the frontier and the engine for draining. False if either refuses, or if the
+ * migration would gain too little. */
 bool search_prepare_drain(struct search *, const struct store_kind *);
-/* Drains the store into a new one of this kind, or into `sorted` if that does not fit, and
- * installs it. If neither can take all states, sets the limit and returns false. */
-bool search_move_by_draining(struct search *, const struct store_kind *,
-                             const struct open_range *);
+/* Drains the store into a new one of this kind, or into `sorted` if that does not fit. */
+void search_begin_draining(struct search *, const struct store_kind *,
+                           const struct open_range *);
+void search_continue_draining(struct search *, const struct open_range *);
+bool search_reopen_draining(struct search *);
 
 /* to_sorted.c */
 
@@ -68,33 +82,42 @@ const struct store_kind *search_next_towards_sorted(const struct search *);
 /* If they may, claims the memory for that and examines the disk, unless it has. */
 void search_hold_reserve(struct search *);
 void search_release_reserve(struct search *);
-/* Drains the store into a new one of that kind, and installs it. The range has the decoded rows
- * that are answered but not settled. `partial`, unless NULL, has the states before
- * migration.cursor, apart from some of migration.rows. False if the search may not sort or
- * declines to, which is final and leaves the states alone. Also false if they are lost; it then
- * sets the limit and `migration_failed`. */
-bool search_move_to_sorted(struct search *, const struct open_range *,
-                           const struct migration_target *partial);
+/* Drains the store into a new one of that kind. The range has the decoded rows that are
+ * answered but not settled. `partial`, unless NULL, has the states before migration.cursor,
+ * apart from some of migration.rows. Nothing begins if the search may not sort or declines to,
+ * which is final and leaves the states alone. */
+void search_begin_sorting(struct search *, const struct open_range *,
+                          const struct migration_target *partial);
+void search_continue_sorting(struct search *, const struct open_range *,
+                             const struct migration_target *partial);
+bool search_reopen_sorting(struct search *);
 
 /* copy.c */
 
-/* Whether a migration to this kind of store must use search_move_by_copying(). */
+/* Whether a migration to this kind of store must copy the states. */
 bool search_must_copy(const struct search *, const struct store_kind *);
 /* Hashes the first n rows of migration.rows. */
 void search_hash_migrating(struct search *, uint32_t n);
 /* Whether the frontier is expected to fit into memory after such a migration. */
 bool search_may_copy(const struct search *, const struct store_kind *);
-/* Copies all states into a new store, and installs it. If the copy does not fit, returns false,
- * keeps the old store, and rules this kind out. If the frontier or the engine then fails to
- * follow, returns false and sets the limit and `migration_failed`. */
-bool search_move_by_copying(struct search *, const struct store_kind *);
+/* Copies all states into a new store. If the copy does not fit, the old store stays, and this
+ * kind is ruled out. */
+void search_begin_copying(struct search *, const struct store_kind *);
+void search_continue_copying(struct search *);
+bool search_reopen_copying(struct search *);
 
-/* install.c */
+/* target.c */
 
-/* Closes the search's store, puts the target in its place, and records the migration. */
-void search_install_target(struct search *, const struct migration_target *);
-/* Closes a target that will not be installed. */
-void search_discard_target(const struct migration_target *);
+/* Opens migration.to with its kind and configuration. False if memory ran out. */
+bool search_open_target(struct search *);
+/* Closes the search's store, puts migration.to in its place, and records the migration. */
+void search_install_target(struct search *);
+/* Closes a target that will not be installed, if it is open. */
+void search_discard_target(struct migration_target *);
+/* Records that states were lost on their way to this kind of store, which ends the search. */
+void search_fail_migration(struct search *, const struct store_kind *);
+/* The number of states that migrate in one slice. */
+uint64_t search_slice_states(const struct search *);
 /* Rows [from, to) were answered by the old store. Replaces their references by those of the new
  * store, and keeps the answers. */
 void search_refresh_refs(struct search *, struct rows *, uint32_t from, uint32_t to);

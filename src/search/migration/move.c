@@ -7,15 +7,25 @@
  * everything to the store `sorted` (to_sorted.c). If none of that is possible, the queue may
  * still spill to disk. The rows for a migration are allocated when the search begins.
  *
+ * A migration takes several times as long as a checkpoint. So a search that writes checkpoints
+ * begins one only where it can be saved, and can be saved between any two of its slices. One
+ * that a failed allocation begins within a step is completed first, even after a limit.
+ *
  * State numbers, the ranks in discovery order by which parents are kept and levels counted, do
  * not change. Refs do. The frontier rewrites those of the open states (frontier.h), the engine
  * those that it holds (engine.h), and the rows of the current batch are looked up again.
  */
+#include "search/error/errors.h"
 #include "search/migration/migration.h"
+#include "search/polling.h"
 #include "search/spill.h"
 #include "search/tree/tree.h"
 
+#include "base/clock.h"
+
 #include <string.h>
+
+enum { STATE_NANOSECONDS = 300 /* what the work clock is told of a state that migrates */ };
 
 /* ---- the rows in transit ---- */
 
@@ -55,6 +65,7 @@ bool search_open_migration(struct search *s) {
 }
 
 void search_close_migration(struct search *s) {
+  search_discard_target(&s->migration.to);
   search_release_reserve(s);
   if (s->migration.rows.hash != NULL)
     budget_unmap(s->budget, BUDGET_OTHER, s->migration.rows.hash, s->migration.bytes);
@@ -78,31 +89,71 @@ static bool prepare(struct search *s, const struct store_kind *kind) {
   return search_may_copy(s, kind);
 }
 
-static bool move_states(struct search *s, const struct store_kind *kind,
-                        const struct open_range *range) {
-  if (store_defers(kind))
-    return search_move_to_sorted(s, range, NULL);
-  const bool has_moved = search_must_copy(s, kind) ? search_move_by_copying(s, kind)
-                                                   : search_move_by_draining(s, kind, range);
-  /* Draining may have ended in `sorted`, which has no refs. */
-  if (has_moved && !search_defers(s) && range->rows != NULL)
-    search_refresh_refs(s, range->rows, range->from, range->to);
-  return has_moved;
+/* Polls the clock after a slice, and ends the migration if its target is no longer open. */
+static void end_slice(struct search *s) {
+  struct search_migration_state *m = &s->migration;
+  worker_check_limits(s->worker);
+  if (m->to.store != NULL)
+    return;
+  m->is_running = m->adds_marks = false;
+  m->cursor = m->pass = 0;
+  search_plan_migration(s);
 }
 
-/* True if all states have migrated. The range may be empty, and then needs no rows. */
-static bool migrate(struct search *s, const struct store_kind *kind, struct open_range range) {
-  if (kind == s->migration.refused || s->migration.is_running || s->stop)
+/* False if the search does not allow it, which changes nothing. The range may be empty, and
+ * then needs no rows. */
+static bool begin(struct search *s, const struct store_kind *kind,
+                  const struct open_range *range) {
+  if (kind == s->migration.refused || s->migration.is_running || s->stop || !prepare(s, kind))
     return false;
-  if (!prepare(s, kind))
-    return false;
-  for (uint32_t i = 0; range.rows != NULL && i < range.rows->batch.n; i++)
-    rows_decode(range.rows, i, s->codec); /* the next store needs them */
+  for (uint32_t i = 0; range->rows != NULL && i < range->rows->batch.n; i++)
+    rows_decode(range->rows, i, s->codec); /* the next store needs them */
   s->migration.is_running = true;
-  const bool has_moved = move_states(s, kind, &range);
-  s->migration.is_running = false;
-  search_plan_migration(s);
-  return has_moved;
+  if (store_defers(kind))
+    search_begin_sorting(s, range, NULL);
+  else if (search_must_copy(s, kind))
+    search_begin_copying(s, kind);
+  else
+    search_begin_draining(s, kind, range);
+  end_slice(s);
+  return true;
+}
+
+static void run_slice(struct search *s, const struct open_range *range) {
+  const struct store_kind *kind = s->migration.to.kind;
+  if (store_defers(kind))
+    search_continue_sorting(s, range, NULL);
+  else if (search_must_copy(s, kind))
+    search_continue_copying(s);
+  else
+    search_continue_draining(s, range);
+  clock_spend(STATE_NANOSECONDS * search_slice_states(s));
+  end_slice(s);
+}
+
+bool search_reopen_migration(struct search *s) {
+  const struct store_kind *kind = s->migration.to.kind;
+  if (s->migration.rows.hash == NULL) {
+    sink_refuse(s->options->checkpoint.resume, "was written for another store");
+    return false;
+  }
+  return store_defers(kind)          ? search_reopen_sorting(s)
+         : search_must_copy(s, kind) ? search_reopen_copying(s)
+                                     : search_reopen_draining(s);
+}
+
+/* A whole migration. True if all states have migrated. */
+static bool migrate(struct search *s, const struct store_kind *kind, struct open_range range) {
+  const uint32_t before = s->result->n_migrations;
+  if (!begin(s, kind, &range))
+    return false;
+  while (s->migration.is_running)
+    run_slice(s, &range);
+  if (s->result->n_migrations == before || s->result->migration_failed)
+    return false;
+  if (!search_defers(s) && range.rows != NULL) /* `sorted` has no refs */
+    search_refresh_refs(s, range.rows, range.from, range.to);
+  return true;
 }
 
 /* ---- the ways to free memory; each returns true if it has ---- */
@@ -146,10 +197,40 @@ bool worker_relieve_queue(struct worker *w) {
   return try_sorted(w->search, unsettled(w)) || spill(w->search, false);
 }
 
+static bool is_saved(const struct search *s) {
+  return s->options->checkpoint.write != NULL;
+}
+
+void search_request_migration(struct search *s) {
+  if (!is_saved(s))
+    (void)search_migrate(s, NULL, 0, 0);
+  else if (s->migration.due == NULL)
+    s->migration.due = s->migration.next;
+  s->worker->attention |= s->migration.due != NULL;
+}
+
 void search_follow_to_sorted(struct search *s) {
   if (s->migration.follows_others)
     return;
   s->migration.follows_others = true;
   s->migration.declines_sorting = false;
-  (void)try_sorted(s, unsettled(s->worker));
+  if (!is_saved(s))
+    (void)try_sorted(s, unsettled(s->worker));
+  else if (search_may_sort(s))
+    s->migration.due = store_by_name("sorted");
+}
+
+/* A failed allocation may have caused another migration since this one became due. */
+void search_advance_migration(struct search *s) {
+  const struct open_range none = {.rows = NULL};
+  const struct store_kind *due = s->migration.due;
+  s->migration.due = NULL;
+  if (s->migration.is_running) {
+    run_slice(s, &none);
+    return;
+  }
+  if (due == NULL || search_is_decided(s) || (due != s->migration.next && !store_defers(due)))
+    return;
+  if ((store_defers(due) || !begin(s, due, &none)) && search_may_sort(s))
+    (void)begin(s, store_by_name("sorted"), &none);
 }

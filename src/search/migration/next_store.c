@@ -4,7 +4,8 @@
  * The fastest store comes first: `full`, then `tree`, which is also exact and usually takes a
  * sixth of the memory, and then `sorted` (to_sorted.c). A search that cannot use the last goes
  * on to the lossy stores if the user allows them, or else to `automaton`. If `tree` is
- * estimated to save it little, a smaller exact store replaces that (estimate.h).
+ * estimated to save it little, the first lossy store or a smaller exact one replaces that
+ * (estimate.h).
  *
  * A cycle search migrates only to stores with which it could have started.
  */
@@ -26,11 +27,9 @@ struct route {
   bool exact;
 };
 
-static const struct route routes[] = {{"full", "tree", true},
-                                      {"full", "collapse", true},
-                                      {"tree", "compact", false},
-                                      {"tree", "automaton", true},
-                                      {"compact", "bitline", false}};
+static const struct route routes[] = {
+    {"full", "tree", true},     {"full", "compact", false},  {"full", "collapse", true},
+    {"tree", "compact", false}, {"tree", "automaton", true}, {"compact", "bitline", false}};
 
 /* Whether the search can migrate to this kind. Forced migrations (--move-after) never copy. */
 static bool can_follow(const struct search *s, const struct store_kind *kind) {
@@ -40,11 +39,14 @@ static bool can_follow(const struct search *s, const struct store_kind *kind) {
 
 /* The target of the first permitted route from the current store, or NULL. */
 static const struct store_kind *usual_next(const struct search *s) {
+  const struct search_store_options *o = &s->options->store;
   for (uint32_t i = 0; i < sizeof routes / sizeof *routes; i++) {
     if (strcmp(routes[i].from, s->store_kind->name) != 0)
       continue;
     const struct store_kind *to = store_by_name(routes[i].to);
-    const bool is_allowed = routes[i].exact || s->options->store.allow_lossy;
+    const bool is_allowed = o->allow_lossy
+                                ? !routes[i].exact || (!o->skips_tree && search_may_gain(s, to))
+                                : routes[i].exact;
     if (is_allowed && can_follow(s, to))
       return to;
   }

@@ -202,7 +202,6 @@ bool search_open_store(struct worker *w, const struct store_kind *kind,
                        struct store_work **work) {
   struct search *s = w->search;
   struct store_config config = *requested;
-  s->store_config = *requested;
   config.shape = s->shape;
   config.budget = s->budget;
   config.bits = kind->has & STORE_KEEPS_BITS ? s->store_bits : 0;

@@ -56,8 +56,9 @@ static bool disk_holds(const struct search *s, uint64_t budgets) {
 }
 
 const struct store_kind *search_next_towards_sorted(const struct search *s) {
-  return disk_holds(s, SEARCH_AMPLE_DISK) && s->store_kind == store_kinds[0] ? store_by_name("tree")
-                                                              : sorted_kind();
+  const bool uses_tree = s->store_kind == store_kinds[0] && !s->options->store.skips_tree &&
+                         disk_holds(s, SEARCH_AMPLE_DISK);
+  return uses_tree ? store_by_name("tree") : sorted_kind();
 }
 
 void search_release_reserve(struct search *s) {
@@ -94,9 +95,14 @@ struct transfer {
   struct search *search;
   const struct store_deferral *to;
   struct store *store;
-  uint64_t n_links, next_open; /* the numbers of the states that are next for these purposes */
+  uint64_t n_links; /* that have been adopted */
   uint64_t items;
 };
+
+static struct transfer transfer_of(struct search *s) {
+  return (struct transfer){
+      .search = s, .to = sorted_kind()->deferral, .store = s->migration.to.store};
+}
 
 static bool goes_on(struct transfer *t) {
   if (++t->items % POLL_ITEMS == 0)
@@ -153,10 +159,11 @@ static bool transfer_links(struct transfer *t, const struct open_range *range) {
 
 /* With ids, which may be NULL, a store is also the rest of the queue. */
 static bool transfer_rows(struct transfer *t, const struct rows *rows, const uint64_t *id) {
+  uint64_t *next_open = &t->search->migration.next_open;
   for (uint32_t i = 0; i < rows->batch.n; i++) {
     const uint32_t length = rows->batch.edge[i].length;
-    const bool is_open = id != NULL && id[i] == t->next_open;
-    t->next_open += is_open ? 1 : 0;
+    const bool is_open = id != NULL && id[i] == *next_open;
+    *next_open += is_open ? 1 : 0;
     if ((is_open && !take_open(t, rows_at(rows, i), length)) ||
         !t->to->adopt_stored(t->store, rows_at(rows, i), length) || !goes_on(t))
       return false;
@@ -164,70 +171,98 @@ static bool transfer_rows(struct transfer *t, const struct rows *rows, const uin
   return true;
 }
 
-static bool transfer_store(struct transfer *t, struct source_store source) {
+/* Takes the next states of a store, at least `most` unless it has fewer. *is_done says whether
+ * none is left. */
+static bool transfer_store(struct transfer *t, struct source_store *source, uint64_t most,
+                           bool *is_done) {
   struct rows *rows = &t->search->resolved;
-  while (store_drain(source.kind, source.work, &source.cursor, rows,
-                     t->search->migration.bits) > 0)
-    if (!transfer_rows(t, rows, source.kind->has & STORE_IDS ? rows->ref : NULL))
+  for (uint64_t moved = 0; moved < most; moved += rows->batch.n) {
+    *is_done = store_drain(source->kind, source->work, &source->cursor, rows,
+                           t->search->migration.bits) == 0;
+    if (*is_done)
+      return true;
+    if (!transfer_rows(t, rows, source->kind->has & STORE_IDS ? rows->ref : NULL))
       return false;
+  }
   return true;
 }
 
-static bool transfer_all(struct transfer *t, struct store_work *work,
-                         const struct open_range *range,
-                         const struct migration_target *partial) {
-  struct search *s = t->search;
+/* What comes before the states of the old store: the links and the queue. */
+static bool transfer_first(struct search *s, const struct open_range *range,
+                           const struct migration_target *partial) {
+  struct transfer t = transfer_of(s);
   struct worker *w = s->worker;
-  const struct search_migration_state *m = &s->migration;
-  const struct source_store old = {s->store_kind, w->store, partial != NULL ? m->cursor : 0};
-  const struct frontier_handover queue = {sorted_kind(), work,
-                                          partial != NULL ? partial->work : NULL, take_open, t};
-  observe(t, old);
-  if (old.cursor == 0 && (old.kind->has & STORE_IDS))
-    old.kind->release(old.work, 0, 0);
-  if (!transfer_links(t, range) || !w->order->hand_over(w->frontier, &queue, &t->next_open) ||
-      (partial != NULL && !transfer_rows(t, &m->rows, m->old_ref)) || !transfer_store(t, old) ||
-      (partial != NULL &&
-       !transfer_store(t, (struct source_store){partial->kind, partial->work, 0})))
+  struct search_migration_state *m = &s->migration;
+  const struct frontier_handover queue = {
+      sorted_kind(), m->to.work, partial != NULL ? partial->work : NULL, take_open, &t};
+  observe(&t, (struct source_store){s->store_kind, w->store, m->cursor});
+  if (m->cursor == 0)
+    s->store_kind->release(w->store, 0, 0);
+  return transfer_links(&t, range) && w->order->hand_over(w->frontier, &queue, &m->next_open) &&
+         (partial == NULL || transfer_rows(&t, &m->rows, m->old_ref));
+}
+
+/* What comes after them. */
+static bool transfer_last(struct transfer *t, const struct open_range *range,
+                          const struct migration_target *partial) {
+  struct search *s = t->search;
+  bool is_done = false;
+  if (partial != NULL &&
+      !transfer_store(t, &(struct source_store){partial->kind, partial->work, 0}, UINT64_MAX,
+                      &is_done))
     return false;
-  for (; t->next_open < w->found; t->next_open++) {
-    const uint32_t i = row_of(s, range, t->next_open);
+  for (uint64_t number = s->migration.next_open; number < s->worker->found; number++) {
+    const uint32_t i = row_of(s, range, number);
     if (!take_open(t, rows_at(range->rows, i), range->rows->batch.edge[i].length))
       return false;
   }
   return t->to->end_adoption(t->store);
 }
 
-static bool open_sorted(struct search *s, struct store **store, struct store_work **work) {
-  const struct store_config before = s->store_config;
-  const struct store_config config = {.states = s->worker->stats.stored};
-  if (search_open_store(s->worker, sorted_kind(), &config, store, work))
+/* ---- beginning and end ---- */
+
+static void install_sorted(struct search *s, bool has_all) {
+  const struct search_options *o = s->options;
+  if (!has_all)
+    search_fail_migration(s, sorted_kind());
+  search_install_target(s);
+  s->worker->stats.memory.is_sorted = true;
+  if (o->sorted != NULL && !s->stop)
+    o->sorted(o->context, o, s->worker->stats.stored);
+}
+
+static bool open_sorted(struct search *s) {
+  s->migration.to = (struct migration_target){.kind = sorted_kind(),
+                                              .config.states = s->worker->stats.stored};
+  if (search_open_target(s))
     return true;
-  s->store_config = before;
   s->disk = (struct disk){0};
   rows_close(&s->resolved, s->budget);
   return false;
 }
 
-bool search_move_to_sorted(struct search *s, const struct open_range *range,
-                           const struct migration_target *partial) {
-  const struct search_options *o = s->options;
+void search_begin_sorting(struct search *s, const struct open_range *range,
+                          const struct migration_target *partial) {
   if (s->stop || !search_may_sort(s))
-    return false;
-  struct transfer t = {.search = s, .to = sorted_kind()->deferral};
-  struct store_work *work = NULL;
+    return;
   search_release_reserve(s);
   s->result->seems_unbounded = seems_unbounded(s);
-  s->migration.declines_sorting =
-      s->result->seems_unbounded || !open_sorted(s, &t.store, &work);
-  if (s->migration.declines_sorting)
-    return false;
-  s->result->migration_failed = !transfer_all(&t, work, range, partial);
-  if (s->result->migration_failed)
-    search_limit(s, SEARCH_MEMORY);
-  search_install_target(s, &(struct migration_target){sorted_kind(), work->store, work});
-  s->worker->stats.memory.is_sorted = true;
-  if (o->sorted != NULL && !s->stop)
-    o->sorted(o->context, o, s->worker->stats.stored);
-  return !s->result->migration_failed;
+  s->migration.declines_sorting = s->result->seems_unbounded || !open_sorted(s);
+  if (!s->migration.declines_sorting && !transfer_first(s, range, partial))
+    install_sorted(s, false);
+}
+
+void search_continue_sorting(struct search *s, const struct open_range *range,
+                             const struct migration_target *partial) {
+  struct transfer t = transfer_of(s);
+  struct source_store old = {s->store_kind, s->worker->store, s->migration.cursor};
+  bool is_done = false;
+  const bool fine = !s->stop && transfer_store(&t, &old, search_slice_states(s), &is_done);
+  s->migration.cursor = old.cursor;
+  if (!fine || is_done)
+    install_sorted(s, fine && transfer_last(&t, range, partial));
+}
+
+bool search_reopen_sorting(struct search *s) {
+  return search_open_target(s) && transfer_first(s, &(struct open_range){.rows = NULL}, NULL);
 }

@@ -92,12 +92,12 @@ static void poll_memory(struct search *s) {
   }
   s->migration.next = search_next_store(s);
   if (s->migration.next != NULL && is_memory_short(s))
-    search_migrate(s, NULL, 0, 0);
+    search_request_migration(s);
 }
 
 void search_migrate_if_due(struct search *s) {
   if (s->worker->stats.stored >= s->migration.at)
-    search_migrate(s, NULL, 0, 0);
+    search_request_migration(s);
   else if (!search_is_decided(s))
     poll_memory(s);
   search_schedule_check(s);

@@ -235,6 +235,7 @@ static void make_round(struct team *t, bool begins_level) {
     t->level_end[t->n_ends++] = sum->level_end;
   if (sum->refuted != 0)
     trace_witnesses(t);
+  team_migrate(t);
   team_save_if_due(t);
 }
 
@@ -244,6 +245,7 @@ static void search(struct team *t) {
   const struct search_options *options = t->whole.options;
   const struct status *sum = &t->sum;
   team_each(t, NULL, 0);
+  team_migrate(t);
   while (!t->stop && !team_is_decided(t)) {
     const bool is_sent = sum->left == 0 && sum->busy == 0;
     const bool is_quiet = is_sent && sum->rows == 0 && sum->pending == 0;

@@ -257,5 +257,8 @@ void stats_finish(struct team *t) {
   result->n_estimates = first->n_estimates;
   memcpy(result->estimate, first->estimate, sizeof result->estimate);
   for (uint32_t i = 0; i < t->transport.n_local; i++)
-    result->migration_failed |= t->partition[i]->result.migration_failed;
+    if (t->partition[i]->result.migration_failed) {
+      result->migration_failed = true;
+      result->next_kind = t->partition[i]->result.next_kind;
+    }
 }

@@ -94,6 +94,7 @@ static void describe(struct partition *p) {
   s->rows = p->at.rows;
   s->pending = search_pending(&p->search);
   s->is_sorted = search_defers(&p->search);
+  s->is_migrating = search_is_migrating(&p->search);
   s->error = p->result.error.kind == SEARCH_NO_ERROR ? 0 : 1 + p->search.found.length;
   s->refuted = p->team->whole.watched & ~p->search.watched;
   s->limit = (uint8_t)p->result.limit;
@@ -166,6 +167,7 @@ static void add(struct status *sum, const struct status *s) {
   sum->is_short |= s->is_short;
   sum->is_tied |= s->is_tied;
   sum->is_sorted |= s->is_sorted;
+  sum->is_migrating |= s->is_migrating;
   if (s->n_migrations > sum->n_migrations && !s->is_sorted) {
     sum->n_migrations = s->n_migrations;
     sum->store = s->store;
@@ -335,6 +337,14 @@ static void choose_halves_if_due(struct team *t) {
   s->halves->is_fixed = true;
 }
 
+/* Tells the other ranks of a checkpoint that is due, or a limit that waits for one. */
+static void flag_checkpoint(struct team *t) {
+  const struct worker *w = &t->worker;
+  struct status *own = &t->status[t->transport.first];
+  own->flags |= worker_checkpoint_is_due(w) ? STATUS_SAVE : 0;
+  own->ending = own->ending != SEARCH_NO_LIMIT ? own->ending : (uint8_t)w->clock.ending;
+}
+
 /* Polls the limits, runs pauses, and flags statistics and checkpoints that are due. */
 static void housekeeping(struct team *t) {
   struct worker *w = &t->worker;
@@ -354,8 +364,7 @@ static void housekeeping(struct team *t) {
     worker_pause(w);
   if (t->whole.options->progress != NULL && w->clock.checked >= t->next_stats)
     own->flags |= STATUS_STATS;
-  own->flags |= worker_checkpoint_is_due(w) ? STATUS_SAVE : 0;
-  own->ending = own->ending != SEARCH_NO_LIMIT ? own->ending : (uint8_t)w->clock.ending;
+  flag_checkpoint(t);
 }
 
 void team_check_ties(struct team *t) {
@@ -385,6 +394,26 @@ void team_save_if_due(struct team *t) {
   t->stop = t->whole.stop;
   if (t->stop)
     search_limit(&t->whole, SEARCH_INTERRUPTED);
+}
+
+static void advance_migration(struct partition *p) {
+  if (p->team->stop)
+    search_limit(&p->search, p->team->whole.result->ended_by);
+  search_advance_migration(&p->search);
+}
+
+/* A limit that already waits for the checkpoint is not polled, so that it cannot end the search
+ * without one. */
+void team_migrate(struct team *t) {
+  while (t->sum.is_migrating && !(t->sum.flags & STATUS_PARTIAL) && !team_is_decided(t)) {
+    pool_run(t->transport.pool, run_task, &(struct task){t, advance_migration}, POOL_LONG);
+    if (t->worker.clock.ending == SEARCH_NO_LIMIT)
+      worker_check_limits(&t->worker);
+    flag_checkpoint(t);
+    tally(t);
+    if (t->sum.is_migrating)
+      team_save_if_due(t);
+  }
 }
 
 /* Abandons a search that a sequential one would outrun, if the options allow that. */

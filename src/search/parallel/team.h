@@ -53,7 +53,8 @@ struct status {
   uint8_t is_short;            /* of memory: search_is_short_of_memory() */
   uint8_t is_tied;             /* as in struct search_result */
   uint8_t is_sorted;           /* its store has STORE_DEFERS */
-  uint8_t padding[2];          /* padding against false sharing */
+  uint8_t is_migrating;        /* search_is_migrating() */
+  uint8_t padding[1];          /* padding against false sharing */
 };
 
 enum status_flag {
@@ -209,6 +210,9 @@ void team_each(struct team *, team_job *, uint64_t work);
 /* As team_each(), for a round that transport_exchange() has begun. Also checks the limits and
  * runs pauses. */
 void team_round(struct team *, team_job *, uint64_t work);
+/* Collective, after a round: runs the migrations that are due, or that a checkpoint has
+ * interrupted, if the search can be saved. */
+void team_migrate(struct team *);
 /* Collective, after a round: writes a checkpoint if one is due and possible. */
 void team_save_if_due(struct team *);
 /* Collective: if `fine` is false in some rank, ends the search for lack of memory. */

@@ -283,6 +283,7 @@ void cleary_release(struct cleary *set, uint64_t cursor, uint32_t n) {
   assert(cursor >= set->released);
   assert(n <= set->entries);
   uint64_t buckets = slots_buckets(&set->layout);
+  set->draining = true;
   set->released = cursor < buckets ? cursor : buckets;
   set->entries -= n;
   shrink(set);
@@ -295,24 +296,30 @@ void cleary_save(const struct cleary *set, struct sink *sink) {
   sink_put_number(sink, set->layout.homes);
   sink_put_number(sink, set->layout.a_bits);
   sink_put_number(sink, set->layout.b_bits);
+  if (set->draining) {
+    sink_put_number(sink, set->released);
+    sink_put_number(sink, set->freed_bytes);
+  }
   sink_put_number(sink, set->entries);
   sink_put_number(sink, set->grow_at);
   sink_put_number(sink, set->lost);
   sink_put_number(sink, set->n_overflow);
   sink_put_number(sink, set->overflow_capacity);
   sink_put(sink, set->overflow, set->n_overflow * sizeof *set->overflow);
-  sink_put(sink, set->memory, slots_bytes(set->layout.homes));
+  sink_put(sink, set->memory, slots_bytes(set->layout.homes) - set->freed_bytes);
 }
 
-/* Resizes the table for this layout, without moving entries. */
-static bool resize_table(struct cleary *set, const struct cleary_layout *layout) {
-  uint64_t bytes = slots_bytes(layout->homes);
+/* Resizes the table for this layout, less the freed bytes, without moving entries. */
+static bool resize_table(struct cleary *set, const struct cleary_layout *layout,
+                         uint64_t freed_bytes) {
+  uint64_t bytes = slots_bytes(layout->homes) - freed_bytes;
   uint8_t *memory = budget_remap(set->budget, set->purpose, set->memory,
                                  slots_bytes(set->layout.homes), bytes, bytes >= BUDGET_HUGE);
   if (!memory)
     return false;
   set->memory = memory;
   set->layout = *layout;
+  set->freed_bytes = freed_bytes;
   return true;
 }
 
@@ -341,16 +348,18 @@ bool cleary_load(struct cleary *set, struct sink *sink) {
   uint32_t b_bits = (uint32_t)sink_take_count(sink, 33);
   if (homes < set->layout.homes)
     sink_refuse(sink, "has a set without a table");
+  set->released = set->draining ? sink_take_count(sink, SAVE_MAX_COUNT) : 0;
+  const uint64_t freed_bytes = set->draining ? sink_take_count(sink, slots_bytes(homes)) : 0;
   if (!sink_is_ok(sink))
     return false;
   struct cleary_layout layout = slots_layout(set, homes, a_bits, b_bits);
-  if (!resize_table(set, &layout))
+  if (!resize_table(set, &layout, freed_bytes))
     return false;
   set->entries = sink_take_number(sink);
   set->grow_at = sink_take_number(sink);
   set->lost = sink_take_number(sink);
   if (!load_overflow(set, sink))
     return false;
-  sink_take(sink, set->memory, slots_bytes(homes));
+  sink_take(sink, set->memory, slots_bytes(homes) - freed_bytes);
   return sink_is_ok(sink);
 }

@@ -40,7 +40,8 @@ void cleary_set_extra(struct cleary *, struct cleary_key, uint64_t extra);
  * 0 at the end. */
 uint32_t cleary_list(const struct cleary *, uint64_t *cursor, struct cleary_entry *);
 /* Discards the n entries that were listed last, up to this cursor, and gradually frees their
- * memory. Afterwards the set can only be listed from there on, released further and closed. */
+ * memory. Afterwards the set can only be listed from there on, released further, saved and
+ * closed. */
 void cleary_release(struct cleary *, uint64_t cursor, uint32_t n);
 
 /* Calls `visit` with every entry. Stops and returns false if `visit` does. */

@@ -31,6 +31,7 @@ struct cleary {
   /* The number of entries at which the table grows. */
   uint64_t grow_at;
   uint64_t lost;        /* entries dropped for lack of memory while growing */
+  bool draining;        /* cleary_release() has been called */
   uint64_t released;    /* buckets at the end that cleary_release() has discarded */
   uint64_t freed_bytes; /* bytes of those that have been freed */
   uint64_t n_overflow, overflow_capacity;

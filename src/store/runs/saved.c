@@ -74,7 +74,7 @@ static void serialize(struct run_set *s, struct sink *sink) {
 }
 
 void runs_save(struct run_set *s, struct sink *sink) {
-  runs_write_table(s, &s->candidates);
+  runs_write_table(s, s->is_adopting ? &s->stored : &s->candidates);
   writer_flush(&s->writer);
   writer_flush(&s->log_writer);
   serialize(s, sink);

@@ -50,8 +50,7 @@ bool values_open(struct hash_set *s, struct budget *budget, uint32_t width) {
 }
 
 /* Resizes the memory for this many homes, keeping its contents. */
-static bool map_lines(struct hash_set *s, uint64_t homes) {
-  size_t bytes = table_bytes(homes);
+static bool map_lines(struct hash_set *s, size_t bytes) {
   uint8_t *lines =
       budget_remap(s->budget, BUDGET_STORE, s->lines, s->bytes, bytes, bytes >= BUDGET_HUGE);
   if (lines == NULL)
@@ -153,7 +152,7 @@ bool values_grow(struct hash_set *s, uint32_t part) {
   uint8_t first[FRONT_LINES * LINE + 8], line[LINE + 8];
   if (new.homes > UINT64_MAX >> (65 - old.width))
     return false; /* more homes than values */
-  if (!map_lines(s, new.homes))
+  if (!map_lines(s, table_bytes(new.homes)))
     return false;
   uint8_t *lines = s->lines;
   memcpy(first, lines, saved * LINE + 8);
@@ -273,16 +272,17 @@ const char *values_check(const struct hash_set *s) {
 }
 
 void values_save(const struct hash_set *s, struct sink *sink) {
-  assert(!s->draining);
   sink_section(sink, "values");
   sink_put_number(sink, s->layout.homes);
   sink_put_number(sink, s->layout.width);
+  if (s->draining)
+    sink_put_number(sink, s->bytes);
   sink_put_number(sink, s->entries);
   sink_put_number(sink, s->grow_at);
   sink_put_number(sink, s->broken);
   sink_put_number(sink, s->n_overflow);
   sink_put(sink, s->overflow, s->n_overflow * sizeof *s->overflow);
-  sink_put(sink, s->lines, table_bytes(s->layout.homes));
+  sink_put(sink, s->lines, s->bytes);
 }
 
 bool values_load(struct hash_set *s, struct sink *sink, bool fixed) {
@@ -292,10 +292,12 @@ bool values_load(struct hash_set *s, struct sink *sink, bool fixed) {
   uint32_t width = (uint32_t)sink_take_count(sink, VALUES_MAX_WIDTH);
   if (homes < VALUES_MIN_HOMES || width < 16 || (fixed && width != s->layout.width))
     sink_refuse(sink, "has a table of another form");
+  const size_t bytes =
+      s->draining ? sink_take_count(sink, table_bytes(homes)) : table_bytes(homes);
   if (!sink_is_ok(sink))
     return false;
   struct line_layout layout = line_layout(homes, width);
-  if (!map_lines(s, homes))
+  if (!map_lines(s, bytes))
     return false;
   use_layout(s, &layout);
   s->entries = sink_take_number(sink);
