@@ -206,7 +206,7 @@ static void report_plan(struct summary *s, const struct job *job, const struct j
     else if (b->variant->key.control && b->variant->loaded->ts->shape->control == NULL)
       add_obstacle(report, list, &too_large);
   }
-  if (job->settings.is_unreduced)
+  if (job->settings.is_unreduced || tasks_of(&job->tasks, a)->effort.is_unreduced)
     add_obstacle(report, list, &no_memory);
   if (job->settings.distrusted != 0)
     add_obstacle(report, list,

@@ -63,7 +63,7 @@ struct variant_key job_variant_key(const struct job *, uint32_t task, enum plan_
  * compiler and, if it leads, use the disk. */
 void job_connect(struct job *, struct attempt *);
 /* Opens an attempt without searching, and makes it the active one; NULL on failure, which
- * job_fail() records unless the request is optional. */
+ * job_fail() records. */
 struct attempt *job_begin(struct job *, const struct job_request *, const struct variant_key *);
 
 /* job_audit.c */

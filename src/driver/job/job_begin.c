@@ -245,11 +245,6 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->reduce.is_audited = job_audits(job, a);
 }
 
-static struct attempt *fail(struct job *job, const struct job_request *request, int status,
-                            const char *why) {
-  return request->is_optional ? NULL : job_fail(job, request->task, status, why);
-}
-
 struct attempt *job_begin(struct job *job, const struct job_request *request,
                           const struct variant_key *key) {
   assert(request->task < job->plan->n_tasks);
@@ -257,12 +252,12 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
   struct variant *variant =
       variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
   if (variant == NULL)
-    return fail(job, request, job->variants.status, job->variants.why);
+    return job_fail(job, request, job->variants.status, job->variants.why);
   struct attempt *a = budget_alloc(variant->loaded->budget, BUDGET_OTHER, sizeof *a);
   const char *refusal = NULL;
   if (a == NULL) {
     variants_release(&job->variants, variant);
-    return fail(job, request, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
+    return job_fail(job, request, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
   }
   *a = (struct attempt){.plan = job->plan,
                         .task = &job->plan->task[request->task],
@@ -280,12 +275,12 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
     return a;
   }
   if (stop_is_due(&job->stop))
-    fail(job, request, EXIT_INCONCLUSIVE, search_limit_text(stop_reason(&job->stop)));
+    job_fail(job, request, EXIT_INCONCLUSIVE, search_limit_text(stop_reason(&job->stop)));
   else
-    fail(job, request,
-         refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ? EXIT_INCONCLUSIVE
-                                                               : EXIT_INVALID,
-         refusal == NULL ? LOADED_NO_MEMORY : refusal);
+    job_fail(job, request,
+             refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ? EXIT_INCONCLUSIVE
+                                                                   : EXIT_INVALID,
+             refusal == NULL ? LOADED_NO_MEMORY : refusal);
   tasks_drop(&job->tasks, a);
   return NULL;
 }

@@ -45,6 +45,7 @@ static const struct record_field effort_fields[] = {
     FIELD("slow_threads", slow_threads, RECORD_ADDED),
     FIELD("short_probes", short_probes, RECORD_ADDED),
     FIELD("is_unaudited", is_unaudited, RECORD_ADDED),
+    FIELD("is_unreduced", is_unreduced, RECORD_ADDED),
     FIELD("paths", paths, RECORD_ADDED),
 #define ACCOUNT(constant, name)                                                                \
   FIELD("earned." name, earned[JOB_##constant], RECORD_ADDED),                                 \

@@ -45,12 +45,19 @@ bool job_refuse(struct job *job, const char *why) {
   return false;
 }
 
-struct attempt *job_fail(struct job *job, uint32_t task, int status, const char *why) {
-  if (job->tasks.leader != NULL)
+static bool precedes_main_search(const struct job_request *request) {
+  return request->role == ATTEMPT_ANSWER ||
+         (request->role == ATTEMPT_LEADING && request->stage == PLAN_FIRST);
+}
+
+struct attempt *job_fail(struct job *job, const struct job_request *request, int status,
+                         const char *why) {
+  if (request->is_optional || job->tasks.leader != NULL ||
+      (status == EXIT_INCONCLUSIVE && precedes_main_search(request)))
     return NULL;
   why = arena_printf(job->plan->loaded->arena, "%s", why);
   if (status == EXIT_INCONCLUSIVE)
-    job->tasks.at[task].failure = why;
+    job->tasks.at[request->task].failure = why;
   else
     job_refuse(job, why);
   return NULL;

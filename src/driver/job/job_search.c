@@ -116,7 +116,7 @@ static struct attempt *begin_shared(struct job *job, const struct job_request *r
                      sharing_remaining(&job->tasks, request->task, riders)))
     return a;
   tasks_drop(&job->tasks, a);
-  return job_fail(job, request->task, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
+  return job_fail(job, request, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
 }
 
 /* A leader continues the turns of its task if it is sequential, as they are. One that writes
@@ -387,7 +387,7 @@ static bool has_failed(struct job *job, const struct job_run *run) {
     return false;
   tasks_deactivate(&job->tasks, a);
   if (a->failure.status != 0)
-    job_fail(job, run->request.task, (int)a->failure.status, a->failure.why);
+    job_fail(job, &run->request, (int)a->failure.status, a->failure.why);
   else
     job_refuse(job, sink_why(job->checkpoint->sink));
   tasks_drop(&job->tasks, a);

@@ -11,6 +11,10 @@
 #include <assert.h>
 #include <string.h>
 
+/* A search that has run out of memory is repeated if it can then have this part of the budget
+ * more. */
+enum { WORTHWHILE_PART = 64 };
+
 /* With --keep-going, the first error hides any cycle that was found after it. */
 static bool may_have_unfair_cycle(const struct attempt *a) {
   const enum search_error_kind error = a->result.error.kind;
@@ -69,6 +73,46 @@ static bool may_fit_without_tree(const struct plan *plan, const struct attempt *
          r->disk.peak / SEARCH_AMPLE_DISK < budget_limit(plan->loaded->budget);
 }
 
+/* True if more memory would have let it go on. A resumed search is not repeated for that, since
+ * it can be resumed with a larger budget. */
+static bool needs_more_memory(const struct job *job, const struct job_request *request,
+                              const struct attempt *a) {
+  const struct search_result *r = &a->result;
+  return r->limit == SEARCH_MEMORY && !request->is_tentative &&
+         a->search.checkpoint.resume == NULL && ts_external(job->plan->loaded->ts) == NULL &&
+         !(r->stats.memory.is_sorted && r->disk.error != 0 && r->disk.peak > 0);
+}
+
+static bool is_worthwhile(const struct job *job, uint64_t bytes) {
+  return bytes > budget_limit(job->plan->loaded->budget) / WORTHWHILE_PART;
+}
+
+/* Suspended searches are freed long before memory runs out, and the symbolic engine is stopped,
+ * unless the budget is small or one step takes most of it. */
+static bool may_fit_alone(const struct job *job, const struct attempt *a) {
+  const struct job_tasks *tasks = &job->tasks;
+  const uint64_t of_sets = tasks->sets_budget != NULL ? budget_used_all(tasks->sets_budget) : 0;
+  return !job->settings.leads_alone &&
+         (tasks_suspended_bytes(tasks) > 0 ||
+          is_worthwhile(job, of_sets + variants_bytes(&job->variants) - a->variant->bytes));
+}
+
+/* A finished task keeps its variant for the report. */
+static bool is_kept(const struct job *job, const struct variant *variant) {
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    if (job->tasks.at[i].is_done && job->tasks.at[i].attempt->variant == variant)
+      return true;
+  return false;
+}
+
+/* Riders are first searched on their own, with their reductions. */
+static bool may_fit_unreduced(const struct job *job, const struct job_request *request,
+                              const struct attempt *a) {
+  return tasks_reduces(&job->tasks, request->task) && a->riders.view == NULL &&
+         a->search.parallel.ranks == NULL && is_worthwhile(job, a->variant->bytes) &&
+         !is_kept(job, a->variant);
+}
+
 static uint32_t count_lanes(const struct plan *plan) {
   return plan->ranks != NULL ? plan->ranks->n : plan->threads.n;
 }
@@ -89,16 +133,11 @@ bool restart_wants_threads(const struct job_tasks *tasks, const struct search_st
                       work);
 }
 
-/* The reasons that concern only the leading search of an open task. Suspended searches are
- * freed long before memory runs out, unless one step takes most of the budget. */
-static enum restart leader_reason(const struct job *job, const struct job_request *request,
-                                  const struct attempt *a) {
+/* The reasons for another number of threads or ranks. A search in the store `sorted` has too
+ * much to lose. */
+static enum restart lanes_reason(const struct job *job, const struct job_request *request,
+                                 const struct attempt *a) {
   const struct search_result *r = &a->result;
-  if (a->role != ATTEMPT_LEADING || r->error.kind != SEARCH_NO_ERROR ||
-      !tasks_is_open(&job->tasks, request->task))
-    return RESTART_NONE;
-  if (!request->is_tentative && may_fit_without_tree(job->plan, a))
-    return RESTART_WITHOUT_TREE;
   if (r->stats.memory.is_sorted)
     return RESTART_NONE;
   if (r->is_slow)
@@ -110,12 +149,29 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
   if (r->ended_by == SEARCH_ABANDONED && !job->stop.has_failed_fast &&
       restart_wants_threads(&job->tasks, &r->stats, r->work))
     return RESTART_THREADS_AGAIN;
-  if (r->limit == SEARCH_MEMORY && tasks_suspended_bytes(&job->tasks) > 0 &&
-      a->search.checkpoint.resume == NULL)
+  return RESTART_NONE;
+}
+
+/* The reasons that concern only the leading search of an open task. After the last of those for
+ * memory, it is what --plan none would have made. */
+static enum restart leader_reason(const struct job *job, const struct job_request *request,
+                                  const struct attempt *a) {
+  if (a->role != ATTEMPT_LEADING || a->result.error.kind != SEARCH_NO_ERROR ||
+      !tasks_is_open(&job->tasks, request->task))
+    return RESTART_NONE;
+  const enum restart for_lanes = lanes_reason(job, request, a);
+  const bool lacks_memory = needs_more_memory(job, request, a);
+  if (for_lanes != RESTART_NONE)
+    return for_lanes;
+  if (lacks_memory && may_fit_alone(job, a))
     return RESTART_MORE_MEMORY;
+  if (!request->is_tentative && may_fit_without_tree(job->plan, a))
+    return RESTART_WITHOUT_TREE;
   if (may_fit_full_store(job->plan, a))
     return RESTART_FULL_STORE;
-  return may_fit_one_thread(job, request, a) ? RESTART_ONE_THREAD : RESTART_NONE;
+  if (may_fit_one_thread(job, request, a))
+    return RESTART_ONE_THREAD;
+  return lacks_memory && may_fit_unreduced(job, request, a) ? RESTART_UNREDUCED : RESTART_NONE;
 }
 
 /* A result is invalid if the attempt ran out of process slots, was a pilot, or refuted the
@@ -215,6 +271,25 @@ static void use_one_thread(struct job *job, struct job_task *task, struct attemp
   keep_exhausted(job, a);
 }
 
+/* The attempt of an open task only shows how far that has come. */
+void restart_clear_memory(struct job *job) {
+  job->settings.suspends_none = true;
+  tasks_discard_all(&job->tasks);
+  for (struct job_task *task = job->tasks.at; task < job->tasks.at + job->plan->n_tasks; task++)
+    if (!task->is_done && task->attempt != NULL && task->attempt->variant->bytes > 0 &&
+        (!task->attempt->is_repeated || task->effort.is_unreduced)) {
+      tasks_drop(&job->tasks, task->attempt);
+      task->attempt = NULL;
+    }
+  variants_close_unused(&job->variants);
+  budget_trim();
+}
+
+static void lead_alone(struct job *job, const struct attempt *a) {
+  job->settings.leads_alone = true;
+  checkpoint_note_exhausted(job->checkpoint, &a->search);
+}
+
 void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   assert(reason != RESTART_NONE);
   assert(a == job->tasks.active);
@@ -253,8 +328,12 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     repeat_pilot(&job->plan->methods.pilot);
     break;
   case RESTART_MORE_MEMORY:
-    job->settings.suspends_none = true;
-    tasks_discard_all(&job->tasks);
+    lead_alone(job, a);
+    break;
+  case RESTART_UNREDUCED:
+    task->effort.is_unreduced = job->settings.is_unreduced = true;
+    note_restart(job, "without reductions, whose data leave too little memory");
+    lead_alone(job, a);
     break;
   case RESTART_SLOW_THREADS:
   case RESTART_THREADS_AGAIN:

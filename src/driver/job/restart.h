@@ -17,10 +17,11 @@ enum restart {
   RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */
   RESTART_UNMERGED,       /* statement merging may have hidden a state or a cycle */
   RESTART_WIDER_COUNTERS, /* a place of a net overflowed its counter (widen.h) */
-  RESTART_MORE_MEMORY,    /* memory ran out while suspended searches held some */
+  RESTART_MORE_MEMORY,    /* memory ran out while the rest of the job held some */
   RESTART_FULL_STORE,     /* the shared parts of deleted states filled the store `auto` */
   RESTART_WITHOUT_TREE,  /* the store `auto` may get further if it does not go through `tree` */
   RESTART_ONE_THREAD,    /* automatic threads ran out of memory */
+  RESTART_UNREDUCED,     /* the reduced variant itself has taken memory that was needed */
   RESTART_ALL_RANKS,     /* some of the ranks ran out of memory */
   RESTART_MORE_RANKS,    /* the symbolic engine has ended, and needs no more lenders */
   RESTART_SLOW_THREADS,  /* automatic threads, or ranks, made poor progress */
@@ -32,6 +33,10 @@ enum restart {
  * up. */
 bool restart_wants_threads(const struct job_tasks *, const struct search_stats *,
                            uint64_t work);
+
+/* For settings.leads_alone: frees the suspended searches for good, and the variants that no
+ * finished task needs. */
+void restart_clear_memory(struct job *);
 
 /* Why the finished attempt must be repeated. `is_valid` is the result of widen_search(), which
  * passes on that of attempt_search(). Changes no setting. */

@@ -5,14 +5,15 @@
 #include "driver/attempt/attempt.h"
 
 struct job_settings {
-  uint32_t layout_size;       /* process slots; for a net, bits per counter */
-  bool is_unmerged;           /* merging is ruled out */
-  bool is_unreduced;          /* the reduced model did not compile */
-  bool is_tied;               /* as in struct search_result */
-  bool needs_full_store;      /* see search_needs_full_store() */
-  bool skips_tree;            /* as in struct search_store_options */
-  bool suspends_none;         /* a search has run out of memory beside suspended ones */
-  uint32_t distrusted;        /* enum ts_reduction: those that have failed an audit */
+  uint32_t layout_size;  /* process slots; for a net, bits per counter */
+  bool is_unmerged;      /* merging is ruled out */
+  bool is_unreduced;     /* the reduced model did not compile, or the leader needs its memory */
+  bool is_tied;          /* as in struct search_result */
+  bool needs_full_store; /* see search_needs_full_store() */
+  bool skips_tree;       /* as in struct search_store_options */
+  bool suspends_none;    /* a search has run out of memory beside other work */
+  bool leads_alone;      /* until that search's task ends, nothing else may hold memory */
+  uint32_t distrusted;   /* enum ts_reduction: those that have failed an audit */
   bool distrusts_abstraction; /* that has failed one */
 };
 

@@ -45,10 +45,10 @@ bool job_has_more_ranks(const struct job *, const struct job_request *);
 /* True if it is for a parallel search that one thread may repeat when memory runs out. */
 bool job_may_use_one_thread(const struct job *, const struct job_request *);
 
-/* Records that a search could not begin, and returns NULL. Status 3 leaves the task undecided;
- * any other refuses the job. A failure during a pause is ignored, because the task's main
- * search is still to come. */
-struct attempt *job_fail(struct job *, uint32_t task, int status, const char *why);
+/* Records that a search could not begin, unless the request is optional, and returns NULL.
+ * Status 3 leaves the task undecided, unless its main search is still to come; any other
+ * refuses the job. A failure during a pause is ignored. */
+struct attempt *job_fail(struct job *, const struct job_request *, int status, const char *why);
 
 /* job_begin.c */
 

@@ -169,5 +169,6 @@ uint32_t tasks_count_open(const struct job_tasks *tasks) {
 
 bool tasks_reduces(const struct job_tasks *tasks, uint32_t task) {
   const struct stages_reductions *r = &tasks->at[task].reductions;
-  return !tasks->settings->is_unreduced && (r->of_model != 0 || r->kind != NULL);
+  return !tasks->settings->is_unreduced && !tasks->at[task].effort.is_unreduced &&
+         (r->of_model != 0 || r->kind != NULL);
 }

@@ -38,6 +38,7 @@ struct job_effort {
   uint64_t is_alone;     /* 1: it is no longer a rider or a carrier */
   uint64_t is_shared;    /* 1: it was answered as a rider */
   uint64_t is_unaudited; /* 1: it was answered under --no-audit */
+  uint64_t is_unreduced; /* 1: its reduced variant has left too little memory for its search */
   uint64_t paths;        /* only in a checkpoint: those that follow its result */
 };
 

@@ -65,7 +65,10 @@ static struct variant *add(struct variants *v, struct variant_key key,
   *variant = (struct variant){
       .next = v->first.next, .key = key, .assumed = assumed, .loaded = &variant->copy};
   v->first.next = variant;
+  const uint64_t before = budget_used(v->first.loaded->budget, BUDGET_MODEL);
   const bool fine = compile(v, variant);
+  const uint64_t after = budget_used(v->first.loaded->budget, BUDGET_MODEL);
+  variant->bytes = after > before ? after - before : 0;
   v->parse_seconds += variant->copy.parse_seconds;
   v->compile_seconds += variant->copy.compile_seconds;
   if (fine)
@@ -111,6 +114,21 @@ void variants_retire(struct variants *v, struct variant *variant) {
   variant->is_retired = true;
   variant->users++;
   variants_release(v, variant);
+}
+
+void variants_close_unused(struct variants *v) {
+  for (struct variant *variant = v->first.next, *next; variant != NULL; variant = next) {
+    next = variant->next;
+    if (variant->users == 0)
+      close_variant(v, variant);
+  }
+}
+
+uint64_t variants_bytes(const struct variants *v) {
+  uint64_t bytes = 0;
+  for (const struct variant *variant = v->first.next; variant != NULL; variant = variant->next)
+    bytes += variant->bytes;
+  return bytes;
 }
 
 void variants_close(struct variants *v) {

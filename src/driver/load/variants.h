@@ -24,7 +24,8 @@ struct variant {
   struct loaded *loaded;          /* the original, or `copy` */
   struct loaded copy;
   struct profile
-      *profile; /* of all its searches; NULL before the first, or if memory is short */
+      *profile;   /* of all its searches; NULL before the first, or if memory is short */
+  uint64_t bytes; /* about what its model takes; 0 for the first variant */
   uint32_t users;
   bool is_retired;
 };
@@ -48,6 +49,10 @@ struct variant *variants_take(struct variants *, struct variant_key, const struc
 void variants_release(struct variants *, struct variant *);
 /* Declares that no further search will use the variant. It is closed once it has no users. */
 void variants_retire(struct variants *, struct variant *);
+/* Closes those that have no users, except the first. They are compiled again if needed. */
+void variants_close_unused(struct variants *);
+/* The bytes of all but the first. */
+uint64_t variants_bytes(const struct variants *);
 void variants_close(struct variants *);
 /* Like variants_take(), for a variant that fires few events. */
 struct variant *variants_take_brief(struct variants *, unsigned reductions,

@@ -16,16 +16,16 @@
 #include "ts/memory.h"
 
 /* If the reduced model does not compile within the memory budget, even with the memory of the
- * suspended searches, the plain one is searched. If time ran out instead, the first search is
+ * other activities, the plain one is searched. If time ran out instead, the first search is
  * repeated to write the checkpoint. */
-static void search_main(struct scheduler *sched, uint32_t task, double seconds) {
+static void lead_or_fall_back(struct scheduler *sched, uint32_t task, double seconds) {
   const bool is_resumed = checkpoint_is_pending(sched->checkpoint);
-  reporter_announce(sched->reporter);
+  struct job_settings *settings = &sched->job->settings;
   schedule_lead(sched, task, seconds);
-  if (sched->tasks->at[task].failure != NULL && !is_resumed &&
-      tasks_suspended_bytes(sched->tasks) > 0 && !stop_is_due(sched->stop)) {
+  if (sched->tasks->at[task].failure != NULL && !is_resumed && !settings->leads_alone &&
+      !stop_is_due(sched->stop)) {
     sched->tasks->at[task].failure = NULL;
-    tasks_discard_all(sched->tasks);
+    settings->leads_alone = true;
     schedule_lead(sched, task, seconds);
   }
   if (sched->tasks->at[task].failure == NULL || !tasks_reduces(sched->tasks, task) ||
@@ -34,12 +34,20 @@ static void search_main(struct scheduler *sched, uint32_t task, double seconds) 
   sched->tasks->at[task].failure = NULL;
   sched->stop->ended_by = stop_reason(sched->stop);
   if (!sched->stop->is_refused && sched->stop->ended_by == SEARCH_NO_LIMIT) {
-    sched->job->settings.is_unreduced = true;
+    settings->is_unreduced = true;
     schedule_lead(sched, task, seconds);
   } else if (sched->checkpoint->write != NULL) {
     sched->tasks->at[task].effort.first = 0;
     plain_search_first(sched, task, NULL);
   }
+}
+
+static void search_main(struct scheduler *sched, uint32_t task, double seconds) {
+  reporter_announce(sched->reporter);
+  lead_or_fall_back(sched, task, seconds);
+  sched->job->settings.leads_alone = false;
+  if (sched->tasks->at[task].effort.is_unreduced) /* other tasks may need less memory */
+    sched->job->settings.is_unreduced = false;
 }
 
 /* The task's share of the remaining time, in seconds; 0: all of it. */

@@ -297,6 +297,18 @@ static uint32_t count_waiting(const struct job_tasks *tasks, uint32_t task) {
   return open > served ? open - served : 0;
 }
 
+/* As job_run_begin(). For a leader that needs all memory, the update stops the symbolic engine,
+ * whose last answers may make the search needless. */
+static bool begin_leader(struct scheduler *sched, struct job_run *run) {
+  if (sched->tasks->settings->leads_alone) {
+    cores_update(sched);
+    restart_clear_memory(sched->job);
+    if (!tasks_is_open(sched->tasks, run->request.task))
+      return false;
+  }
+  return job_run_begin(sched->job, run);
+}
+
 void schedule_lead(struct scheduler *sched, uint32_t task, double seconds) {
   assert(sched->tasks->active == NULL && sched->beside == NULL);
   assert(seconds == 0 || sched->stop->deadline > 0);
@@ -316,7 +328,7 @@ void schedule_lead(struct scheduler *sched, uint32_t task, double seconds) {
   } else if (sched->plan->threads.is_automatic && sched->tasks->at[task].partitions > 0) {
     run.request.pause = (struct search_pause_options){.call = watch_width, .context = &l};
   }
-  while (job_run_begin(sched->job, &run)) {
+  while (begin_leader(sched, &run)) {
     cores_assign(sched);
     cores_start_slices(sched, false);
     cpu_charge(&sched->cpu, JOB_LEADERS);

@@ -205,7 +205,8 @@ static void note_open_tasks(const struct scheduler *sched) {
 
 static uint32_t shares(const struct activity_slice *s) {
   const bool is_named = options_are_symbolic(s->sched->plan->o);
-  if (s->task > 0 || is_named != (s->phase == ACTIVITY_OPENING))
+  if (s->task > 0 || is_named != (s->phase == ACTIVITY_OPENING) ||
+      s->tasks->settings->leads_alone)
     return 0;
   return is_named || stages_may_use_sets(s->sched->plan) ? activity_all_shares(s->tasks) : 0;
 }
@@ -349,6 +350,12 @@ static void use_freed_memory(struct scheduler *sched) {
 static void update(struct scheduler *sched) {
   if (sched->tasks->has_freed_memory)
     use_freed_memory(sched);
+  if (sched->tasks->settings->leads_alone) {
+    if (is_under_way(sched->sets))
+      stop(sched, SETS_YIELDED);
+    variants_close_unused(sched->tasks->variants);
+    return;
+  }
   if (sched->sets->state == SETS_UNTRIED &&
       (is_resumed(sched->sets) || starts_early(sched->tasks))) {
     begin(sched);
