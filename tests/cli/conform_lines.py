@@ -4,6 +4,7 @@
 import json
 import random
 import re
+import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
@@ -164,6 +165,38 @@ def check_patterns(t):
     for pattern, line, rest in posix + perl:
         assert conform(t, DOOR, line + "\n", "--ignore", pattern)["compared"] == rest, pattern
     assert verdict(t, one(r'printf("n=3 7\n")'), "n=99 7\n", "--bind", r"(?<=n=)\d+") == YES
+
+
+def check_anchors_see_the_text_before_a_later_match(t):
+    t.need("sed")
+    lines = ["123 45-6", "aab ab ba", "x1 22y _3", "a-b--a a"]
+    for pattern in (r"\<[0-9]", r"\<[a-z]", r"\<a*", r"\<.", r"[ab]\>", r"a|\>.", r"\`.", "^.", r".\'", r"\b\w",
+                    r"\B\w", r"[12]|\<[23]"):
+        for line in lines:
+            rest = subprocess.run(["sed", "-E", f"s/{pattern}//g"], input=line, capture_output=True, text=True,
+                                  check=True).stdout.strip()
+            assert conform(t, DOOR, line + "\n", "--ignore", pattern)["compared"] == (rest or None), (pattern, line)
+    assert verdict(t, one(r'printf("7 a\n")'), "x1 a\n", "--bind", r"\<x[0-9]") == YES
+    assert verdict(t, one(r'printf("7.1 a\n")'), "x.1 a\n", "--bind", r"x|\<\.") == YES
+    result = conform(t, one(r'printf("ab1 c\n")'), "ab1 2c\n", "--ignore", r"\<2", "--split", r"\<[0-9]*")
+    assert (result["verdict"], result["keys"]) == ("conforms", 1), result
+    t.error("conform", "m.pml", t.file("a.log", "ab1 c\n"), "--split", r"\<[0-9]*", says="has no key")
+
+
+def check_a_match_in_a_long_line_depends_on_all_of_it(t):
+    """Later matches are first sought in the next 1,024 bytes. Python's expressions mean the same here."""
+    model = one(r'printf("-\n")')
+    for pattern in r"<|\d+;?", r"<|\d\b", r"<|\d$", r"<|\d(?!\d*;)", r"<|\d(?=.*;)", r"<|\d+;|\d", r"<|\xe9+\d":
+        for n in 1022, 1023, 1024, 1025, 5000:
+            line = "<" + ("\u00e9" * (n // 2) if "xe9" in pattern else "7" * n) + "7;a"
+            assert conform(t, model, line + "\n", "--ignore", pattern)["compared"] == re.sub(pattern, "", line), pattern
+
+
+def check_a_line_has_one_encoding(t):
+    """After the invalid byte, the two bytes of a letter in UTF-8 are still two characters."""
+    model = one(r'printf("z\n")')
+    assert verdict(t, model, b"\xff\xc3\xa9z\n", "--ignore", r"\xff|\xc3\xa9") == YES
+    assert verdict(t, model, "\u00e9\u00e9z\u00e9\n", "--ignore", r"\xe9") == YES
 
 
 def check_an_undecided_match_loses_no_line(t):

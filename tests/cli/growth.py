@@ -68,6 +68,19 @@ def check_variables_of_c_cost_the_same_however_many_there_are(t):
 
 
 @large
+def check_a_match_costs_the_same_however_long_its_line_is(t):
+    def cost(n, options):
+        t.file("a.log", "dump" + " 0x1f" * n + "\n")
+        return instructions(t, "conform", "m.pml", "a.log", "--compiler", "none", *options, status=status)
+    t.file("m.pml", 'init { printf("dump\\n") }')
+    for status, *options in ((0, "--ignore", r" 0x\w+"), (0, "--ignore", " 0x[0-9a-f]+"),
+                             (1, "--ignore", "(?i)x1f"),
+                             (1, "--bind", r"0x\w+", "--bind", "dump|[g-z][0-9][0-9][0-9]")):
+        none, few, many = (cost(n, options) for n in (1, 10000, 40000))
+        assert many - none < 1.15 * 4 * (few - none), (options, none, few, many)
+
+
+@large
 def check_a_time_limit_ends_many_tiny_searches(t):
     whole = t.check(invariants(t, 300))["totals"]["seconds"]
     answer = t.check("m.pml", "--time", f"{whole / 2:.3f}", status=3)

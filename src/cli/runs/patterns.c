@@ -18,7 +18,15 @@
 #include <string.h>
 
 enum { HEAP_KIB = 16 << 10 }; /* that PCRE2 may take for one match */
-enum { WHY_BYTES = 160 };
+enum { WHY_BYTES = 160, PART_BYTES = 1024 };
+
+/* With this flag, regexec() gets the whole line and an offset. Without it, as in musl, it
+ * cannot see the text before the offset, so the expressions with GNU's anchors go to PCRE2. */
+#ifdef REG_STARTEND
+enum { WHOLE_LINE = REG_STARTEND };
+#else
+enum { WHOLE_LINE = 0 };
+#endif
 
 struct pattern {
   struct loaded *loaded;
@@ -34,6 +42,10 @@ struct pattern {
       *group;        /* of the latest match, after the whole one; PCRE2_UNSET if unused */
   bool *is_optional; /* by group, for pattern_extract() */
   struct text rest;  /* for pattern_remove() */
+  /* Set by a match from the start of a line, so that later ones need not read all of it. */
+  size_t length;
+  bool is_utf8;
+  bool is_found; /* by the latest pattern_find() */
 };
 
 /* ---- matching ---- */
@@ -48,8 +60,12 @@ static _Noreturn void fail_match(const struct pattern *p, const char *line, cons
 
 /* Sets the first n entries of `group`. */
 static bool match_posix(struct pattern *p, const char *line, size_t from, uint32_t n) {
-  const int status =
-      regexec(&p->posix, line + from, n, p->posix_group, from > 0 ? REG_NOTBOL : 0);
+  const size_t hidden = WHOLE_LINE != 0 ? 0 : from;
+  if (from == 0)
+    p->length = strlen(line);
+  *p->posix_group = (regmatch_t){.rm_so = (regoff_t)from, .rm_eo = (regoff_t)p->length};
+  const int status = regexec(&p->posix, line + hidden, n, p->posix_group,
+                             WHOLE_LINE | (from > 0 ? REG_NOTBOL : 0));
   if (status == REG_NOMATCH)
     return false;
   if (status != 0)
@@ -58,24 +74,50 @@ static bool match_posix(struct pattern *p, const char *line, size_t from, uint32
     const regmatch_t m = p->posix_group[i];
     p->group[i] = (struct pattern_match){PCRE2_UNSET, PCRE2_UNSET};
     if (m.rm_so >= 0)
-      p->group[i] = (struct pattern_match){from + (size_t)m.rm_so, from + (size_t)m.rm_eo};
+      p->group[i] = (struct pattern_match){hidden + (size_t)m.rm_so, hidden + (size_t)m.rm_eo};
   }
   return true;
 }
 
 static bool is_encoding_error(int status) {
-  return (status <= PCRE2_ERROR_UTF8_ERR1 && status >= PCRE2_ERROR_UTF8_ERR21) ||
-         status == PCRE2_ERROR_BADUTFOFFSET;
+  return status <= PCRE2_ERROR_UTF8_ERR1 && status >= PCRE2_ERROR_UTF8_ERR21;
 }
 
-/* Sets all of `group`. */
+static bool continues_character(char byte) {
+  return (byte & 0xC0) == 0x80;
+}
+
+/* PCRE2 may scan all that it is given for a letter in the other case. So a later match is
+ * sought in growing parts of the line, where it counts only if it does not depend on the rest.
+ */
+static int run_perl(struct pattern *p, const pcre2_code *code, const char *line, size_t from,
+                    uint32_t flags) {
+  PCRE2_SPTR text = (PCRE2_SPTR)line;
+  for (size_t n = PART_BYTES; from > 0 && n < p->length - from; n *= 4) {
+    size_t end = from + n;
+    while (end > from && continues_character(line[end]))
+      end--;
+    const int status =
+        pcre2_match(code, text, end, from, flags | PCRE2_PARTIAL_HARD, p->data, p->limits);
+    if (status >= 0)
+      return status;
+  }
+  return pcre2_match(code, text, p->length, from, flags, p->data, p->limits);
+}
+
+/* Sets all of `group`. Another expression's match may have ended within a character. */
 static bool match_perl(struct pattern *p, const char *line, size_t from, uint32_t flags) {
-  const size_t length = from + strlen(line + from);
   int status = PCRE2_ERROR_UTF8_ERR1;
-  if (p->utf8 != NULL)
-    status = pcre2_match(p->utf8, (PCRE2_SPTR)line, length, from, flags, p->data, p->limits);
+  if (from == 0) {
+    p->length = strlen(line);
+    if (p->utf8 != NULL)
+      status = run_perl(p, p->utf8, line, 0, flags);
+    p->is_utf8 = !is_encoding_error(status);
+  } else if (p->is_utf8 && !continues_character(line[from])) {
+    status = run_perl(p, p->utf8, line, from, flags | PCRE2_NO_UTF_CHECK);
+  }
   if (is_encoding_error(status) && p->latin1 != NULL)
-    status = pcre2_match(p->latin1, (PCRE2_SPTR)line, length, from, flags, p->data, p->limits);
+    status = run_perl(p, p->latin1, line, from, flags);
   if (status == PCRE2_ERROR_NOMATCH)
     return false;
   if (status < 0) {
@@ -112,9 +154,10 @@ bool pattern_is_exclusion(const struct pattern *p) {
 
 bool pattern_find(struct pattern *p, const char *line, size_t from,
                   struct pattern_match *match) {
-  const bool is_found = find(p, line, from, 1);
+  if (from == 0 || (p->is_found && p->group->begin < from))
+    p->is_found = find(p, line, from, 1);
   *match = *p->group;
-  return is_found;
+  return p->is_found;
 }
 
 /* The line changes only at the end, since a pattern may look behind. */
@@ -250,7 +293,7 @@ static char word_byte(const char *item) {
 
 /* For the text after an item, which may be the first byte of a character in UTF-8. */
 static bool begins_with_repetition(const char *text) {
-  while ((*text & 0xC0) == 0x80)
+  while (continues_character(*text))
     text++;
   return *text != '\0' && strchr("*+?{", *text) != NULL;
 }
@@ -465,8 +508,9 @@ struct pattern *pattern_compile(struct loaded *l, enum option option, const char
   text_init(&p->rest, l->budget, BUDGET_OTHER);
   arena_at_close(l->arena, close_pattern, p);
   const char *anchor = find_gnu_anchor(source);
-  const int status =
-      has_perl_syntax(source) ? REG_BADPAT : regcomp(&p->posix, source, REG_EXTENDED);
+  const int status = has_perl_syntax(source) || (anchor != NULL && WHOLE_LINE == 0)
+                         ? REG_BADPAT
+                         : regcomp(&p->posix, source, REG_EXTENDED);
   if (status == REG_ESPACE)
     arena_fail(l->arena);
   p->is_posix = status == 0;

@@ -34,7 +34,9 @@ bool pattern_is_exclusion(const struct pattern *);
  * for a newline in front if it must begin the line. */
 bool pattern_may_match(const struct pattern *,
                        bool (*may_occur)(void *context, const char *word), void *context);
-/* The first match that is not empty, from an offset on. */
+/* The first match that is not empty, from an offset on; anchors see the text before that too.
+ * The calls for a line begin with the offset 0, which then grows. The pattern remembers its
+ * next match, and must not be used otherwise between them. */
 bool pattern_find(struct pattern *, const char *line, size_t from, struct pattern_match *);
 /* Removes all matches from the line. */
 void pattern_remove(struct pattern *, char *line);
