@@ -184,5 +184,17 @@ def check_the_page_links_to_the_last_writes(t):
         assert "else" in b.value(now)
 
 
+def check_a_variable_as_the_length_of_an_array(t):
+    """The lengths are Spin's; ../promela/meaning.py compares more forms with it."""
+    for before, fields, length in (("", "byte w = 3", 3), ("byte w = 5;", "byte w = 3", 3), ("", "byte w", 8),
+                                   ("", "byte w = 5 + 5", 8), ("", "byte w[2] = 4", 4),
+                                   ("typedef T { byte w = 2 };", "T w", 8)):
+        t.file("m.pml", f"{before} typedef S {{ {fields}; byte bin[w] }}; S s; init {{ s.bin[LAST] = 1 }}")
+        assert f"is taken as {length}\n" in t.run("check", "m.pml", f"-DLAST={length - 1}").stderr, fields
+        assert t.check("m.pml", f"-DLAST={length}", status=1)["error"]["kind"] == "model-error", fields
+    t.file("m.pml", "typedef S { byte bin[w]; byte w = 3 }; init { skip }")
+    assert "undeclared name 'w'" in t.run("check", "m.pml", status=2).stderr
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -146,6 +146,23 @@ def channel_models():
         yield f"{step.replace('$', 'c')} on {kind}, size {size}", complete(text)
 
 
+# ---- variables as the lengths of arrays ----
+
+LENGTHS = ["byte w", "byte w = 3", "byte w = (3)", "byte w = 1 + 2", "byte w = 5 + 5", "short w = -2", "bool w = true",
+           "unsigned w : 3 = 5", "mtype w = red", "byte w[2] = 3", "byte w[1] = { 3 }", "byte w[2] = { 3, 4 }",
+           "chan w = [2] of { byte }"]
+FIELD = "typedef S { $; byte bin[w] }; S s;\ninit { v = s.bin[i]; OBSERVE }"
+SCOPES = {"global": "$; byte bin[w];\ninit { v = bin[i]; OBSERVE }",
+          "local": "init { $; byte bin[w]; v = bin[i]; OBSERVE }",
+          "field": FIELD, "field beside a global": "byte w = 6; " + FIELD}
+
+
+def length_models():
+    for declaration, (scope, text), index in itertools.product(LENGTHS, SCOPES.items(), (2, 3, 7, 8)):
+        body = text.replace("$", declaration)
+        yield f"{declaration} as length, {scope}, index {index}", complete(f"byte v, i = {index}; GLOBALS\n{body}\n")
+
+
 def models():
     """Pairs of a name and a text."""
-    return [*operand_models(), *channel_models()]
+    return [*operand_models(), *channel_models(), *length_models()]

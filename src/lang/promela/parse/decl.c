@@ -97,15 +97,40 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
 
 /* ---- declarators ---- */
 
-/* [ constant ] after the name. A variable as the length (is_name) stands for its initial value
- * or, as in Spin, for 8 if that is not positive. */
+/* Takes the name of a variable that is the whole length of an array; or else returns NULL. An
+ * earlier field of the typedef hides a global. */
+static const struct promela_variable *take_length_name(struct promela_parser *p,
+                                                       const struct declaration *d) {
+  if (!promela_at(p, PROMELA_T_NAME) || promela_peek(p)->kind != PROMELA_T_RBRACKET)
+    return NULL;
+  struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
+  const struct promela_variable *v =
+      d->where == PROMELA_DECL_FIELD ? promela_field_named(d->structure, name->text) : NULL;
+  if (v == NULL && name->binding != NULL)
+    v = promela_find_variable(p, name, p->token.position);
+  if (v != NULL)
+    promela_advance(p);
+  return v;
+}
+
+/* The number in the declaration of a variable, as Spin finds it: it evaluates no operator. */
+static int32_t declared_number(const struct promela_variable *v) {
+  if (v->channel != NULL)
+    return (int32_t)v->channel->capacity;
+  const struct promela_expr *e = v->list.n == 1 ? v->list.at[0] : v->initial;
+  return e != NULL && e->kind == PROMELA_CONST ? e->value : 0;
+}
+
+/* [ constant | NAME ] after the name. A variable as the length (is_name) stands for the number
+ * in its declaration or, as in Spin, for 8 if that is not positive. */
 static bool parse_length(struct promela_parser *p, const struct declaration *d,
                          struct promela_variable *variable) {
   const struct promela_position begin = p->token.position;
-  int32_t length;
-  bool is_name;
   promela_advance(p);
-  if (!promela_parse_const(p, "the length of an array", &length, &is_name) ||
+  const struct promela_variable *named = take_length_name(p, d);
+  int32_t length = named != NULL ? declared_number(named) : 0;
+  bool is_name = named != NULL;
+  if ((!is_name && !promela_parse_const(p, "the length of an array", &length, &is_name)) ||
       !promela_expect(p, PROMELA_T_RBRACKET, "after the length of the array"))
     return false;
   if (is_name && length <= 0)
