@@ -237,6 +237,20 @@ def check_an_audit_that_could_not_run_has_not_passed(t):
     assert "could not run" not in t.run("check", "m.pml", *AUTO).stdout
 
 
+def check_many_processes_do_not_prevent_the_audit(t):
+    """Nearly all states of the set lie within a sequence, and one state has hundreds of events."""
+    jobs = """byte total[N]; chan box[N] = [1] of { byte };
+active [N] proctype Job() { byte j, k;
+end: do
+  :: atomic { j < 2 -> j++; if :: k = 1 :: k = 2 fi; if :: box[_pid]!k :: skip fi; if :: total[_pid] = j :: skip fi };
+     if :: box[_pid]?k :: empty(box[_pid]) fi; assert(k < 9)
+  od }"""
+    for n in 20, 60:
+        words = [t.file("m.pml", jobs), f"-DN={n}", "--no-deadlock", "--engine", "symbolic"]
+        audit = check(t, "", *words, status=0)[0]["audit"]
+        assert audit["passed"] and audit["walked"] > 0, (n, audit)
+
+
 def check_some_thousand_states_are_audited_whole(t):
     t.file("m.pml", RARE.replace("g != 1", "g != 3").replace("9000", "1900"))
     audit = check(t, "", "m.pml", *AUTO, status=0)[0]["audit"]

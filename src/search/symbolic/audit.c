@@ -2,7 +2,8 @@
  *
  * If the set has the initial state and the successors of all its states, it has every reachable
  * one. Each edge of a node is drawn with the same chance, so values that few states have are
- * tested too.
+ * tested too. Inner states, which the compiled model lacks, are removed first, since nearly
+ * every draw would give one where many processes have them.
  *
  * A coarse run must likewise have the images of the successors of all states that its abstract
  * states stand for. Those may be unreachable, so its samples come from walks from the initial
@@ -112,8 +113,10 @@ static void run(void *audit) {
   set_draw(&s->d, s->route.initial, &a->random, s->state);
   if (!set_contains(&s->d, s->reached, s->state))
     r->complaint = "the initial state is missing from the set of states";
+  const dd starts =
+      a->is_from_start ? s->route.initial : questions_stored(&s->questions, s->reached);
   while (spend(a) && r->complaint == NULL && a->n_tried / 8 <= s->count.states) {
-    set_draw(&s->d, a->is_from_start ? s->route.initial : s->reached, &a->random, s->state);
+    set_draw(&s->d, starts, &a->random, s->state);
     if (!oracle_load(o, s->state))
       continue;
     if (s->learner.abstraction != NULL && !a->is_from_start) {

@@ -38,8 +38,9 @@ struct metered {
 
 enum {
   LIST = 8,
-  START_PART = 8, /* of the credit, for the walk from the initial state */
-  TEST_PART = 8,  /* of the credit: one state cannot take more than its share and this */
+  START_PART = 8,  /* of the credit, for the walk from the initial state */
+  TEST_PART = 8,   /* of the credit: one state cannot take more than its share and this */
+  EVENT_WORK = 64, /* but each of its events may take this much, so that its test can end */
   SHORT_WALKS = 8,
   SHORT_STEPS = 4,  /* enough for two processes to make two steps each */
   OLD_STEPS = 16,   /* in a row, through states that are tested already, end a walk */
@@ -57,6 +58,7 @@ struct audit {
   const struct ts_facts *facts;
   struct meter meter;
   uint64_t share_ends; /* the work at which the current sample has used its share */
+  uint64_t locals_end; /* and after which the current state begins no test of a location */
   struct metered views[2];
   const struct ts *reduced, *full; /* metered; `full` may be NULL */
   /* The checks, each NULL if it does not apply. */
@@ -163,7 +165,8 @@ static const struct ts *meter_wrap(struct meter *m, struct metered *own,
 /* ---- the walk in the full model ---- */
 
 /* Tests a local location when it is first met. Later it needs an action beside it that is new
- * to it, and a sample with some of its share left. */
+ * to it, and a sample with some of its share left. A state of many processes may have more new
+ * locations than its test can afford. Those wait for a later state. */
 static void test_local(void *audit, const struct ts_local *q, const uint8_t *state,
                        uint32_t length) {
   struct audit *a = audit;
@@ -171,6 +174,8 @@ static void test_local(void *audit, const struct ts_local *q, const uint8_t *sta
   const struct ts_batch *beside = &a->successors.batch;
   const uint32_t n = a->meter.work < a->share_ends ? beside->n : 0;
   bool is_new = false;
+  if (a->meter.work > a->locals_end)
+    return;
   for (uint32_t i = 0; i <= n; i++) {
     const uint32_t other = i < n ? beside->edge[i].event.action : TS_NONE;
     uint8_t *tests =
@@ -218,10 +223,17 @@ static bool expand(struct audit *a, const uint8_t *state, uint32_t length) {
           !facts_may_miss_argument(a->shape, a->facts, state, &a->successors.batch));
 }
 
+static uint64_t test_limit(const struct audit *a) {
+  const uint64_t work = a->meter.work;
+  return (work > a->share_ends ? work : a->share_ends) + a->task->credit / TEST_PART;
+}
+
 /* Leaves the state's successors in a->successors. False if the test was stopped. */
 static bool test_state(struct audit *a, const uint8_t *state, uint32_t length) {
   if (!expand(a, state, length))
     return false;
+  a->locals_end = test_limit(a);
+  a->meter.limit = a->locals_end + (uint64_t)EVENT_WORK * a->successors.batch.n;
   for (uint32_t i = 0; a->lockstep != NULL && i < a->facts->local.n; i++)
     if (facts_local_actions(a->shape, &a->facts->local.at[i], state).n > 0)
       test_local(a, &a->facts->local.at[i], state, length);
@@ -318,6 +330,8 @@ static bool explore(struct audit *a, uint32_t length) {
     test_meaning(a, a->rows.batch.rows, length);
   if (a->task->samples != NULL && a->task->is_plain)
     return true;
+  if (a->is_real && a->result->walked == 0 && a->meter.work >= a->share_ends)
+    a->share_ends = test_limit(a); /* only this walk is a real run, so it is always made */
   const uint64_t half = a->meter.work / 2 + a->share_ends / 2;
   bool fine = true;
   for (uint32_t i = 0; i < SHORT_WALKS && fine; i++)
@@ -328,9 +342,7 @@ static bool explore(struct audit *a, uint32_t length) {
 }
 
 static void begin_test(struct audit *a) {
-  const uint64_t work = a->meter.work;
-  meter_begin(&a->meter,
-              (work > a->share_ends ? work : a->share_ends) + a->task->credit / TEST_PART);
+  meter_begin(&a->meter, test_limit(a));
 }
 
 static void test_initial(struct audit *a) {
@@ -429,7 +441,7 @@ static bool test_samples(struct audit *a) {
     for (uint64_t cursor = 0; samples_next(t->samples, &cursor, &s);) {
       if (s.rank != (uint32_t)__builtin_ctzll(ranks))
         continue;
-      if (a->meter.work > limit || has_failed(a) || t->must_stop(t->context) ||
+      if ((a->meter.work > limit && served > 0) || has_failed(a) || t->must_stop(t->context) ||
           (t->is_plain && is_stepper_spent(a)))
         return false;
       served += weight_of(s.rank);
