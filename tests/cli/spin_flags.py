@@ -128,14 +128,36 @@ def check_depth_bounds_a_counter(t):
 
 @huge
 def check_allowance_is_a_number_of_states(t):
-    """-m10 allows 1,020,000 states."""
-    assert "errors: 1" in verify(t, COUNT_TO % 1019000, "-m10")
-    said = verify(t, COUNT_TO % 1021000, "-m10")
+    """-m10 allows 1,020,000 states. The model has three for each step."""
+    model = ("int x; byte y; init { if :: y = 1 :: y = 2 :: y = 3 fi;\n"
+             "do :: d_step { x < %d && y > 0 -> x++ } :: else -> break od; assert(false) }\n")
+    flags = ["-DBFS", "-DNOREDUCE"]
+    assert "errors: 1" in verify(t, model % (1019000 // 3), *flags, "-m10")
+    said = verify(t, model % (1021000 // 3), *flags, "-m10")
     assert "errors: 0" in said and TOO_DEEP in said and CUT in said, said
-    assert "errors: 1" in verify(t, COUNT_TO % 1021000, "-m100")
+    assert "errors: 1" in verify(t, model % (1021000 // 3), *flags, "-m100")
     t.need("cc")
-    t.run("spin", "-a", "m.pml")
+    t.run("spin", "-a", t.file("m.pml", COUNT_TO % 1021000))
     assert "errors: 1" in shell(t, "cc -DSC -o pan pan.c && ./pan -m10").stdout
+
+
+@large
+def check_a_linear_run_ends_soon_after_the_depth(t):
+    """It may go 490,000 steps further. Spin too reports no error beyond -m."""
+    for depth, flags in (10000, []), (10000, ["-a"]), (50000, []):
+        assert "errors: 1" in verify(t, COUNT_TO % (depth + 489000), f"-m{depth}", *flags)
+        said = verify(t, COUNT_TO % (depth + 491000), f"-m{depth}", *flags)
+        assert f"depth reached {depth}, errors: 0" in said and TOO_DEEP in said and CUT in said, said
+
+
+def check_only_cairn_check_uses_the_disk(t):
+    said = verify(t, "int x, y; init { do :: x = x * 69069 + y + 1 :: y = y * 1664525 + x + 1 :: x == y -> assert(x == y) od }\n",
+                  "-DBFS", "-DBFS_DISK", "-DMEMLIM=1", "-DNOREDUCE")
+    assert "warning: -DBFS_DISK has no effect on the search: only cairn check" in said, said
+    assert "out of memory" in said and said.count("hint: cairn check can go on on disk") == 1, said
+    assert "disk" not in verify(t, CASES)
+    for needless in re.findall(r"not needed:((?:\n .*)*)", t.run("spin", "--").stdout):
+        assert "-DBFS_DISK" not in needless and "-DUSE_DISK" not in needless, needless
 
 
 @large

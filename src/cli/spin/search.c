@@ -30,10 +30,12 @@ enum {
   MIN_ALLOWANCE = 1000000,
   ALLOWANCE_PER_LEVEL = 2000,
   MAX_ALLOWANCE = 20000000,
-  /* Without -m, a script may count on pan's own bound to end an endless model. These states, or
-   * this depth, take a second or two. */
+  /* The steps that it may go beyond that depth. A nearly linear run has few states for each, so
+   * its allowance would last for millions. */
+  EXTRA_DEPTH = 490000,
+  /* Without -m, a script may count on pan's own bound to end an endless model. These states
+   * take a second or two. */
   DEFAULT_ALLOWANCE = 2000000,
-  DEFAULT_REACH = 500000,
   SMALL_MEGABYTES = 64, /* such a -DMEMLIM ends it about as soon, and is used up instead */
   /* The steps of a deep search's trails, where a file counts as STEPS_PER_FILE more. */
   TRAIL_STEPS = 10000000,
@@ -332,11 +334,12 @@ static struct spin_result choose(struct round *r, bool takes_earlier,
 }
 
 /* A depth-first search of a finite model is deep too. If the bounded search was large, the
- * whole model may not be much larger, so it gets a second try. */
-static struct spin_result retry_unbounded(struct round *r, struct spin_result bounded) {
+ * whole model may not be much larger, so it gets a second try. The first has stored `tried`. */
+static struct spin_result retry_unbounded(struct round *r, struct spin_result bounded,
+                                          uint64_t tried) {
   struct spin_log aside;
   r->allowance = RETRY_FACTOR * searched(&bounded)->stats.stored;
-  if (r->allowance < 2 * at_most(first_allowance(r), r->reach))
+  if (r->allowance < 2 * at_most(first_allowance(r), r->reach) || r->allowance <= tried)
     return bounded;
   r->reach = UINT64_MAX;
   spin_log_set_aside(r->log, &aside);
@@ -369,7 +372,7 @@ static struct spin_result search_bounded(struct round *r) {
 static struct spin_result search_to_depth(struct round *r) {
   struct spin_log aside;
   r->allowance = first_allowance(r);
-  r->reach = spin_has(r->s, SPIN_DEPTH) ? UINT64_MAX : DEFAULT_REACH;
+  r->reach = at_most(r->depth, UINT64_MAX - EXTRA_DEPTH) + EXTRA_DEPTH;
   struct spin_result first = search_once(r);
   if (!needs_bound(r, &first))
     return first;
@@ -379,6 +382,7 @@ static struct spin_result search_to_depth(struct round *r) {
   }
   const bool has_given_up = r->has_given_up;
   const bool may_retry = has_given_up && is_depth_first(r);
+  const uint64_t tried = searched(&first)->stats.stored;
   spin_log_set_aside(r->log, &aside);
   struct spin_result result = search_bounded(r);
   result.first_limit = searched(&first)->limit;
@@ -387,7 +391,7 @@ static struct spin_result search_to_depth(struct round *r) {
       (has_error(&first) || (!spin_has(r->s, SPIN_DEPTH) && !has_given_up));
   result = choose(r, keeps_first, first, &aside, result);
   return may_retry && result.is_too_deep && !has_error(&result) && !clock_stop_requested()
-             ? retry_unbounded(r, result)
+             ? retry_unbounded(r, result, tried)
              : result;
 }
 

@@ -172,15 +172,14 @@ const struct spin_flag spin_pan_flags[] = {
      "-DCTL -DGLOB_ALPHA -DFREQ -DNO_FAST_C -DNO_CTX -DNO_HC -DBCS_NOFIX -DCYGWIN -DWIN32 "
      "-DWIN64 -DPC -DSOLARIS -DNXT -DCONSERVATIVE",
      FORM_MACRO, SPIN_IGNORED, ""},
-    {"-DBFS_DISK -DBFS_LIMIT -DBFS_DSK_LIMIT -DBFS_FIFO -DBFS_HC -DBFS_QSZ -DBFS_W -DBFS_CHECK "
+    {"-DBFS_FIFO -DBFS_HC -DBFS_QSZ -DBFS_W -DBFS_CHECK "
      "-DBFS_GREEDY -DBFS_LOGMEM -DBFS_MAXPROCS -DBFS_NORECYCLE -DBFS_NOTRAIL -DBFS_RESERVE "
      "-DBFS_SEP_HASH -DBFS_SEP_HEAP -DBFS_STAGGER -DQ_PROVISO -DNO_V_PROVISO -DNO_TDH "
      "-DUSE_TDH "
      "-DNO_CAS -DSTOP_ON_FULL",
      FORM_MACRO, SPIN_IGNORED, ""},
     {"-DDUAL_CORE -DQUAD_CORE -DVMAX -DPMAX -DQMAX -DSEP_STATE -DSEP_HEAP -DGLOB_HEAP -DNGQ "
-     "-DFULL_TRAIL -DUSE_DISK -DNUSE_DISK -DMAX_DSK_FILE -DSET_WQ_SIZE -DSET_SEG_SIZE "
-     "-DLWQ_FIXED "
+     "-DFULL_TRAIL -DNUSE_DISK -DSET_WQ_SIZE -DSET_SEG_SIZE -DLWQ_FIXED "
      "-DSHORT_T -DLONG_T -DONESECOND -DT_ALERT",
      FORM_MACRO, SPIN_IGNORED, ""},
     /* What Cairn lacks. */
@@ -202,6 +201,8 @@ const struct spin_flag spin_pan_flags[] = {
     {"-DCHECK -DDEBUG -DVERBOSE", FORM_MACRO, SPIN_WARNED, "Cairn prints no log of its search"},
     {"-DPEG -DVAR_RANGES", FORM_MACRO, SPIN_WARNED, "see cairn check --profile and --stats"},
     {"-DR_XPT -DW_XPT", FORM_MACRO, SPIN_WARNED, "see cairn check --checkpoint and --resume"},
+    {"-DBFS_DISK -DBFS_LIMIT -DBFS_DSK_LIMIT -DUSE_DISK -DMAX_DSK_FILE", FORM_MACRO,
+     SPIN_WARNED, "only cairn check goes on on disk when memory is full"},
     {"-DC_INIT -DPROV", FORM_MACRO, SPIN_C_SET_UP, "run that code in the model's first c_code"},
     {"-DC_EXIT -DON_EXIT", FORM_MACRO, SPIN_WARNED, "no C code runs after the search"},
     {"-D", FORM_TEXT, SPIN_C_MACRO, "--link=-D"},
