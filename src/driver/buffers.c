@@ -66,6 +66,12 @@ unsigned buffers_chosen(const struct options *o, struct buffers_pass pass) {
          (pass.reading > v[OPTION_READING].number ? BUFFERS_CHOSE_READING : 0u);
 }
 
+bool buffers_is_chosen(enum option option, unsigned chosen) {
+  return (option == OPTION_BUFFER && (chosen & BUFFERS_CHOSE_BOUND)) ||
+         (option == OPTION_FULL_BUFFER && (chosen & BUFFERS_CHOSE_WHEN_FULL)) ||
+         (option == OPTION_READING && (chosen & BUFFERS_CHOSE_READING));
+}
+
 struct buffers_pass buffers_pass_of(const struct options *o) {
   return (struct buffers_pass){.bound = (uint32_t)o->value[OPTION_BUFFER].number,
                                .when_full = (uint32_t)o->value[OPTION_FULL_BUFFER].number,

@@ -28,6 +28,8 @@ enum buffers_chosen {
 };
 
 unsigned buffers_chosen(const struct options *, struct buffers_pass);
+/* True if the option is among these. */
+bool buffers_is_chosen(enum option, unsigned chosen);
 /* The pass that has these options. */
 struct buffers_pass buffers_pass_of(const struct options *);
 struct buffers_pass buffers_first(const struct options *);

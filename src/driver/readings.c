@@ -118,9 +118,9 @@ static void withdraw(struct driver *d, uint32_t task, const struct driver *other
   } else {
     own->reason = arena_printf(arena,
                                "no error was found, but another reading of the guesses is "
-                               "undecided (%s); %s would state them",
+                               "undecided (%s); %s",
                                why_undecided(other, cause),
-                               weak_memory_stating_options(outcome_weak_memory(own), arena));
+                               weak_memory_advice(outcome_weak_memory(own), arena));
   }
   outcome_judge(own);
 }

@@ -6,6 +6,7 @@
 
 import json
 import re
+import shlex
 import sys
 from pathlib import Path
 
@@ -36,6 +37,18 @@ active [2] proctype P() {
   :: else
   fi
 }
+"""
+# Under TSO, this lock lacks a fence. The total is taken for a ghost.
+TOTAL = """bool want[2], turn; byte total;
+proctype Adder(bit me) {
+  want[me] = true;
+  turn = me;
+  !want[1 - me] || turn != me;
+
+  total = total + 1;
+  want[me] = false
+}
+init { atomic { run Adder(0); run Adder(1) }; _nr_pr == 1; assert(total == 2) }
 """
 # The error needs all six stores in one buffer.
 BURST = FENCE + """byte x, inside; bit y;
@@ -247,7 +260,7 @@ def check_roles_are_inferred_listed_and_corrected(t):
 def check_no_proof_rests_on_a_guess(t):
     said = t.run("check", t.file("m.pml", COUNTED), *TSO, "--junit", "j.xml", status=3).stdout
     for text in (said, (t.folder / "j.xml").read_text()):
-        assert "(m.pml:4) is a locked instruction; --locked 4 would state that guess" in text, text
+        assert "(m.pml:4) is a locked instruction? If so, add --locked 4; if not, add --reading plain" in text, text
     assert "reordering: " in said and "reordering: " in t.run("trail", "m.pml", "m.trail").stdout
     assert t.check("m.pml", *TSO, status=3)["memory_model"]["guess_option"] == "--locked 4"
     assert t.run("check", "m.pml", *TSO, "--locked", "4", "-q").stderr == ""
@@ -255,6 +268,48 @@ def check_no_proof_rests_on_a_guess(t):
     answer = find(t, "m.pml", *TSO)
     assert len(answer["fences"]) == 1 and answer["fences_for_guesses"] == answer["fences"], answer
     assert not t.check("m.pml", *TSO, "--ghost", "tries", status=1)["memory_model"]["rests_on_guess"]
+
+
+def answers(said):
+    """The words of the commands for yes and for no."""
+    return [shlex.split(command)[1:] for command in re.search(r"\?\nif so:  (.*)\nif not: (.*)\n", said).groups()]
+
+
+def check_the_true_answers_find_a_broken_lock(t):
+    question = "does the real program have the variable 'total' (my lock.pml:1)?"
+    words = [t.file("my lock.pml", TOTAL), *TSO, "--buffer", "3"]
+    said = t.run("check", *words, "--junit", "j.xml", status=3).stdout
+    found = t.check(*words, status=3)
+    assert found["memory_model"]["guesses"] == [{"question": question, "yes": "--delayed total", "no": "--ghost total"}]
+    fences = t.run("check", *words, "--find-fences").stdout
+    for text in said, json.dumps(found), (t.folder / "j.xml").read_text(), fences, t.run("info", *words).stdout:
+        for line in re.findall(".*--ghost.*", text):
+            assert "--delayed total" in line and "real program" in line or line.startswith("if not: "), line
+        assert "--ghost" in text, text
+    yes, no = answers(said)
+    assert sorted(yes) == sorted(["check", *words, "--junit", "j.xml", "--delayed", "total"]), said
+    t.run(*no)
+    locked, plain = answers(t.run(*yes, status=3).stdout)
+    assert locked[-2:] == ["--locked", "7"]
+    t.run(*locked)
+    t.run(*plain, status=1)
+
+
+def check_denying_one_guess_does_not_confirm_another(t):
+    """The plain reading of this model has no error."""
+    t.file("m.pml", TOTAL.replace("init {", "byte n; active [2] proctype Other() { n++; n > 0 }\ninit {")
+           .replace("_nr_pr == 1", "_nr_pr == 3"))
+    listed = t.check("m.pml", *TSO, status=3)["memory_model"]["guesses"]
+    assert [guess["yes"] for guess in listed if "n++" in guess["question"]] == ["--locked 10"], listed
+    for guess in listed:
+        denial = guess["no" if guess["yes"].startswith("--locked") else "yes"]
+        assert t.check("m.pml", *TSO, *denial.split(), status=None)["verdict"] != "verified", guess
+
+
+def check_a_question_names_all_that_its_option_locks(t):
+    t.file("m.pml", "byte a, b; active [2] proctype P() { a++; b++; a + b > 0 }")
+    guess, = t.check("m.pml", *TSO)["memory_model"]["guesses"]
+    assert "'a++' (m.pml:1) is a locked instruction and that 'b++'" in guess["question"], guess
 
 
 def guesses(t, text, *words):
@@ -353,6 +408,8 @@ active proctype S() { end: R@e; d?_; assert(x == 1) }""")
 def check_a_resumed_proof_tests_its_guesses(t):
     words = [t.file("m.pml", COUNTED + IDLERS), *TSO, "--plan", "none"]
     t.check(*words, "--checkpoint", "c,0.000001", "--max-visits", "100", status=3)
+    said = t.run("check", "m.pml", "--resume", "c", status=3).stdout
+    assert answers(said)[1] == ["check", "m.pml", "--plan", "none", *TSO, "--reading", "plain"], said
     assert t.check("m.pml", "--resume", "c", status=3)["memory_model"]["guess_option"] == "--locked 4"
 
 
@@ -455,7 +512,8 @@ def check_a_send_on_an_unknown_channel_is_no_sure_fence(t):
     t.file("m.pml", """bit x; chan q = [1] of { bit }; chan z = [0] of { bit };
 proctype W(chan c) { x = 1; c!1 }
 active proctype R() { run W(q); q?1; assert(x) }""")
-    assert "--locked 2,3 would state" in t.run("check", "m.pml", *TSO, status=3).stdout
+    said = t.run("check", "m.pml", *TSO, "-q", status=3).stdout
+    assert "--locked 2,3 would state them, but is right only if" in said and "--reading weak checks" in said, said
     t.check("m.pml", *TSO, "--locked", "2")
 
 
@@ -582,7 +640,7 @@ def check_any_store_of_a_sequence_can_be_blamed(t):
     text = COUNTED.replace("tries++", "atomic { if :: tries > 8 -> tries = 0\n  :: else fi;\n  spare = 1 }")
     text = "bit spare;\n" + text.replace("tries > 8", "spare > 8").replace("spare = 1", "tries = 1")
     done = t.run("check", t.file("m.pml", text + "active proctype R() { spare = 1 }"), *TSO, status=3)
-    assert "unless 'tries = 1' (m.pml:7) is part of a locked instruction; --locked 5 " in done.stdout, done.stdout
+    assert "'tries = 1' (m.pml:7) is part of a locked instruction? If so, add --locked 5;" in done.stdout, done.stdout
 
 
 def check_elements_that_only_their_process_sees_are_not_delayed(t):

@@ -68,7 +68,7 @@ static const char *place_text(const struct fence_search *s, uint32_t i) {
   static const char *const remark[] = {
       [FENCE_ABSENT] = "",
       [FENCE_NEEDED] = "",
-      [FENCE_FOR_GUESS] = "; only a weak reading of the guesses needs it",
+      [FENCE_FOR_GUESS] = "; needed unless the guesses are right",
       [FENCE_FOR_PROOF] = "; without it there is no proof, but no error was found",
       [FENCE_UNDECIDED] = "; whether it is needed is undecided",
       [FENCE_UNNEEDED] = ""};

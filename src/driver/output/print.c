@@ -218,6 +218,8 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
   print_witnesses(outcome, out);
   if (outcome->replayed != NULL && ends_with_steps)
     print_counterexample(l, outcome, rerun, out);
+  if (rerun != NULL && rerun->check_command != NULL)
+    weak_memory_print_question(outcome, rerun->check_command, out);
   if (repeats_verdict && (outcome->n_answers == 0 || outcome->verdict == OUTCOME_VIOLATED)) {
     fputc('\n', out);
     vacuous_print(outcome, "", loaded_color(l->o, out), out);

@@ -6,6 +6,7 @@
  * lost silently.
  */
 #include "driver/output/rerun.h"
+#include "driver/buffers.h"
 #include "options/shell_quote.h"
 
 #include "base/staged.h"
@@ -75,21 +76,39 @@ static const char *command_of(const struct rerun *r) {
                       shell_quote(arena, trail), stdin_redirection(r));
 }
 
+/* The options, each followed by a blank. It omits --resume, and those that Cairn has `chosen`
+ * for a pass. */
+static const char *words_of(struct arena *arena, const struct options *o, unsigned chosen) {
+  const char *words = "";
+  for (uint32_t i = 0; i < o->n_given; i++) {
+    const enum option option = o->given[i].option;
+    const char *text = o->given[i].text;
+    if (option != OPTION_RESUME && !buffers_is_chosen(option, chosen))
+      words =
+          arena_printf(arena, "%s--%s %s%s", words, options_entry(option)->name,
+                       text == NULL ? "" : shell_quote(arena, text), text == NULL ? "" : " ");
+  }
+  return words;
+}
+
+static const char *check_command(const struct rerun *r, const struct checkpoint *p) {
+  const struct loaded *l = r->loaded;
+  const bool has_dash = l->path[0] == '-' && l->path[1] != '\0';
+  return arena_printf(l->arena, "%s check %s%s%s %s", shell_quote(l->arena, l->o->program),
+                      has_dash ? "./" : "", shell_quote(l->arena, l->path),
+                      stdin_redirection(r),
+                      words_of(l->arena, l->o, (unsigned)p->stage.chosen));
+}
+
 /* The command line as it was typed, but resuming from this file. */
 static const char *resume_command(const struct rerun *r, const struct checkpoint *p,
                                   const char *file) {
   const struct options *o = p->typed;
   const struct ranks *ranks = p->ranks;
   struct arena *arena = r->loaded->arena;
-  const char *words = "", *model = shell_quote(arena, r->loaded->path);
-  for (uint32_t i = 0; i < o->n_given; i++) {
-    const char *text = o->given[i].text;
-    if (o->given[i].option != OPTION_RESUME)
-      words =
-          arena_printf(arena, "%s--%s %s%s", words, options_entry(o->given[i].option)->name,
-                       text == NULL ? "" : shell_quote(arena, text), text == NULL ? "" : " ");
-  }
-  words = arena_printf(arena, "%s--resume %s", words, shell_quote(arena, file));
+  const char *model = shell_quote(arena, r->loaded->path);
+  const char *words =
+      arena_printf(arena, "%s--resume %s", words_of(arena, o, 0), shell_quote(arena, file));
   const bool dashes = r->loaded->path[0] == '-' && r->loaded->path[1] != '\0';
   const char *launcher = ranks == NULL ? "" : arena_printf(arena, "mpirun -np %u ", ranks->n);
   return arena_printf(arena, "%s%s check %s %s%s%s", launcher, shell_quote(arena, o->program),
@@ -126,6 +145,8 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
     r->from_write = resume_command(r, p, p->write);
   if (p->resume != NULL)
     r->from_resume = resume_command(r, p, p->resume);
+  if (l->model != NULL && l->model->weak != NULL)
+    r->check_command = check_command(r, p);
   r->trail_path =
       r->loaded->o->value[OPTION_TRAIL].given ? o->value[OPTION_TRAIL].text : name_of(r, 1);
   const char **option = ARENA_ARRAY(r->loaded->arena, o->n_given + 2, const char *);

@@ -411,7 +411,9 @@ static bool check_doubted_send(struct weak *w, const struct weak_edge *send) {
     return true;
   diag_error(w->diag, send->edge.span,
              "this reading needs to know whether a send is a rendezvous");
-  diag_hint(w->diag, "name a global channel, or state with --locked that the send is a fence");
+  diag_hint(
+      w->diag,
+      "name a global channel, or add --locked LINE if the send is a fence in the real program");
   return false;
 }
 

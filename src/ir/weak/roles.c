@@ -224,7 +224,10 @@ static bool add_cells(struct weak *w, struct ir_variable *v) {
   if (v->type->is_channel) {
     diag_error(w->diag, v->span,
                "--memory-model cannot delay the stores to a channel variable");
-    diag_hint(w->diag, "add --strong %s or --ghost %s", v->name, v->name);
+    diag_hint(w->diag,
+              "if the real program fences its stores, add --strong %s; if it does not have the "
+              "variable, add --ghost %s",
+              v->name, v->name);
     return false;
   }
   if (v->length > max - w->cells.n) {
@@ -232,7 +235,9 @@ static bool add_cells(struct weak *w, struct ir_variable *v) {
                "with '%s', memory has more than %u variables and array elements, which is the "
                "limit of this memory model",
                v->name, max);
-    diag_hint(w->diag, "make arrays smaller, or name the bookkeeping with --ghost");
+    diag_hint(
+        w->diag,
+        "make arrays smaller, or name with --ghost those that the real program does not have");
     return false;
   }
   w->global[v->position].first_cell = w->cells.n;

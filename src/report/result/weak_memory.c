@@ -36,8 +36,7 @@ static const struct {
     [TS_LOCK_UPDATE] = {"update", "others store it too", "is a locked instruction"},
     [TS_LOCK_FENCE] = {"fence", "a fence follows it in its atomic sequence",
                        "is one instruction with the fence or exchange after it"},
-    [TS_LOCK_INIT] = {"init", "init acts directly on memory",
-                      "acts directly on memory, since init is no thread"},
+    [TS_LOCK_INIT] = {"init", "init acts directly on memory", NULL},
     [TS_LOCK_FAILING] = {"failing", "", "reads the newest value even if no store follows"},
     [TS_LOCK_CHANNEL] = {"channel", "", "is a fence"},
 };
@@ -47,57 +46,124 @@ static const struct {
 static const char *const stating_option[TS_READINGS] = {
     [TS_READ_PLAIN] = "--locked", [TS_READ_WEAK] = "--ghost"};
 
+/* True if one option states both. */
+static bool is_stated_with(const struct ts_guess *a, const struct ts_guess *b) {
+  return a->reading == b->reading && strcmp(a->name, b->name) == 0;
+}
+
 static bool is_repeated(const struct ts_weak *weak, const struct ts_guess *guess) {
   for (const struct ts_guess *g = weak->guesses.at; g < guess; g++)
-    if (g->reading == guess->reading && strcmp(g->name, guess->name) == 0)
+    if (is_stated_with(g, guess))
       return true;
   return false;
 }
 
-static void print_stating_options(const struct ts_weak *weak, FILE *out) {
-  const char *gap = "";
+/* The option for a guess that is wrong. No reading is checked after one that the user gives. So
+ * that must be the last which differs, unless the report shows that the plain one has no proof.
+ */
+static const char *denying_option(const struct ts_weak *weak, const struct ts_guess *guess) {
+  if (guess->reading == TS_READ_WEAK)
+    return "--delayed";
+  return weak->reading == TS_READ_PLAIN || ts_next_reading(weak, TS_READ_PLAIN) == TS_READINGS
+             ? "--reading plain"
+             : "--reading weak";
+}
+
+/* A line may have several steps, and --locked states them all. */
+static bool is_asked_with(const struct ts_weak *weak, const struct ts_guess *first,
+                          const struct ts_guess *guess) {
+  if (!is_stated_with(guess, first) || guess->position.line != first->position.line)
+    return false;
+  for (const struct ts_guess *g = weak->guesses.at; g < guess; g++)
+    if (is_stated_with(g, guess) && g->position.line == guess->position.line &&
+        strcmp(g->text, guess->text) == 0)
+      return false;
+  return true;
+}
+
+/* The question about the real program that decides a guess, and the option for each answer. */
+struct question {
+  char text[1000], yes[300], no[300];
+  const char *stating; /* one of these two */
+};
+
+static void ask(const struct ts_weak *weak, const struct ts_guess *guess, struct question *q) {
+  const bool is_variable = guess->reading == TS_READ_WEAK;
+  char *stating = is_variable ? q->no : q->yes, *denying = is_variable ? q->yes : q->no;
+  q->stating = stating;
+  snprintf(stating, sizeof q->yes, "%s %s", stating_option[guess->reading], guess->name);
+  snprintf(denying, sizeof q->no, "%s%s%s", denying_option(weak, guess), is_variable ? " " : "",
+           is_variable ? guess->name : "");
+  if (is_variable) {
+    snprintf(q->text, sizeof q->text, "does the real program have the variable '%s' (%s:%u)?",
+             guess->text, guess->position.file, guess->position.line);
+  } else if (guess->reason == TS_LOCK_INIT) {
+    snprintf(q->text, sizeof q->text,
+             "is init only a harness, and no thread of the real program?");
+  } else {
+    size_t n = 0;
+    for (const struct ts_guess *g = weak->guesses.at; g < weak->guesses.at + weak->guesses.n;
+         g++)
+      if (n < sizeof q->text && is_asked_with(weak, guess, g))
+        n += (size_t)snprintf(q->text + n, sizeof q->text - n, "%s that '%.200s' (%s:%u) %s",
+                              n == 0 ? "is it true of the real program" : " and", g->text,
+                              g->position.file, g->position.line, locks[g->reason].guess);
+    if (n < sizeof q->text)
+      snprintf(q->text + n, sizeof q->text - n, "?");
+  }
+}
+
+/* The options that would state all guesses. */
+static const char *stating_options(const struct ts_weak *weak, struct arena *arena) {
+  const char *text = "";
   for (enum ts_reading reading = TS_READ_PLAIN; reading < TS_READINGS; reading++)
     for (uint32_t i = 0, n = 0; i < weak->guesses.n; i++) {
       const struct ts_guess *g = &weak->guesses.at[i];
-      if (g->reading != reading || is_repeated(weak, g))
-        continue;
-      if (n++ == 0)
-        fprintf(out, "%s%s %s", gap, stating_option[reading], g->name);
-      else
-        fprintf(out, ",%s", g->name);
-      gap = " ";
+      if (g->reading == reading && !is_repeated(weak, g))
+        text = n++ > 0 ? arena_printf(arena, "%s,%s", text, g->name)
+                       : arena_printf(arena, "%s%s%s %s", text, *text == '\0' ? "" : " ",
+                                      stating_option[reading], g->name);
     }
-}
-
-const char *weak_memory_stating_options(const struct ts_weak *weak, struct arena *arena) {
-  size_t size = sizeof "--locked  --ghost ";
-  for (uint32_t i = 0; i < weak->guesses.n; i++)
-    size += strlen(weak->guesses.at[i].name) + 1;
-  char *text = arena_alloc(arena, size);
-  FILE *out = fmemopen(text, size, "w");
-  if (out == NULL)
-    return "--locked and --ghost";
-  print_stating_options(weak, out);
-  fclose(out);
   return text;
 }
 
+const char *weak_memory_advice(const struct ts_weak *weak, struct arena *arena) {
+  const bool has_steps = ts_next_reading(weak, TS_READ_USUAL) == TS_READ_PLAIN;
+  const bool has_variables = ts_next_reading(weak, TS_READ_PLAIN) == TS_READ_WEAK;
+  return arena_printf(arena,
+                      "%s would state them, but is right only if the real program %s%s%s; "
+                      "--reading weak checks without them",
+                      stating_options(weak, arena),
+                      has_steps ? "has locked instructions or fences there" : "",
+                      has_steps && has_variables ? ", and " : "",
+                      has_variables ? "has none of these variables" : "");
+}
+
 void weak_memory_blame(struct outcome *run, const struct ts_guess *guess, struct arena *arena) {
+  const struct ts_weak *weak = outcome_weak_memory(run);
   char error[600] = "the goal is reached";
+  struct question q;
   if (!outcome_has_witness(run))
     outcome_error_text(run, error, sizeof error);
   if (guess == NULL) {
-    run->guess_option = weak_memory_stating_options(outcome_weak_memory(run), arena);
-    run->reason = arena_printf(arena, "%s, unless the guesses are right, which %s would state",
-                               error, run->guess_option);
+    run->guess_option = stating_options(weak, arena);
+    run->reason = arena_printf(arena, "%s, unless the guesses are right; %s", error,
+                               weak_memory_advice(weak, arena));
     return;
   }
-  run->guess_option = arena_printf(arena, "%s %s", stating_option[guess->reading], guess->name);
-  run->reason = arena_printf(arena, "%s, unless '%s' (%s:%u) %s; %s would state that guess",
-                             error, guess->text, guess->position.file, guess->position.line,
-                             guess->reading == TS_READ_WEAK ? "is only bookkeeping"
-                                                            : locks[guess->reason].guess,
-                             run->guess_option);
+  ask(weak, guess, &q);
+  run->guess_option = arena_printf(arena, "%s", q.stating);
+  run->reason =
+      arena_printf(arena, "%s, unless a guess is right: %s If so, add %s; if not, add %s",
+                   error, q.text, q.yes, q.no);
+}
+
+/* The option of the first guess on which a result rests, or NULL. */
+static const char *guess_option_of(const struct outcome *run) {
+  const char *option = run->guess_option;
+  for (uint32_t i = 0; i < run->n_claims && option == NULL; i++)
+    option = run->claim[i].guess_option;
+  return option;
 }
 
 /* ---- text ---- */
@@ -164,10 +230,25 @@ void weak_memory_print(const struct ts_weak *weak, FILE *out) {
   for (uint32_t i = 0; i < weak->locked.n; i++)
     print_locked(weak, i, out);
   print_fences(weak, out);
-  if (weak->guesses.n > 0) {
-    fputs("guesses     if the guesses above are right, confirm them with ", out);
-    print_stating_options(weak, out);
-    fputc('\n', out);
+  for (uint32_t i = 0; i < weak->guesses.n; i++) {
+    struct question q;
+    if (is_repeated(weak, &weak->guesses.at[i]))
+      continue;
+    ask(weak, &weak->guesses.at[i], &q);
+    fprintf(out, "%-12s%s yes: %s; no: %s\n", i == 0 ? "guesses" : "", q.text, q.yes, q.no);
+  }
+}
+
+void weak_memory_print_question(const struct outcome *run, const char *command, FILE *out) {
+  const struct ts_weak *weak = outcome_weak_memory(run);
+  const char *option = guess_option_of(run);
+  for (uint32_t i = 0; weak != NULL && option != NULL && i < weak->guesses.n; i++) {
+    struct question q;
+    ask(weak, &weak->guesses.at[i], &q);
+    if (strcmp(q.stating, option) == 0) {
+      fprintf(out, "\n%s\nif so:  %s%s\nif not: %s%s\n", q.text, command, q.yes, command, q.no);
+      return;
+    }
   }
 }
 
@@ -205,12 +286,24 @@ static void write_locked(const struct ts_weak *weak, struct json *json) {
   json_close_array(json);
 }
 
-static void write_guess(const struct outcome *run, struct json *json) {
-  const char *option = run->guess_option;
-  for (uint32_t i = 0; i < run->n_claims && option == NULL; i++)
-    option = run->claim[i].guess_option;
+static void write_guesses(const struct outcome *run, struct json *json) {
+  const struct ts_weak *weak = outcome_weak_memory(run);
+  const char *option = guess_option_of(run);
   json_put_bool(json, "rests_on_guess", option != NULL);
   json_put_string(json, "guess_option", option);
+  json_open_array(json, "guesses", false);
+  for (uint32_t i = 0; i < weak->guesses.n; i++) {
+    struct question q;
+    if (is_repeated(weak, &weak->guesses.at[i]))
+      continue;
+    ask(weak, &weak->guesses.at[i], &q);
+    json_open_object(json, NULL, true);
+    json_put_string(json, "question", q.text);
+    json_put_string(json, "yes", q.yes);
+    json_put_string(json, "no", q.no);
+    json_close_object(json);
+  }
+  json_close_array(json);
 }
 
 void weak_memory_write(const struct outcome *run, struct json *json) {
@@ -231,7 +324,7 @@ void weak_memory_write(const struct outcome *run, struct json *json) {
   }
   write_locked(weak, json);
   json_put_string(json, "reading", ts_reading_name(weak->reading));
-  write_guess(run, json);
+  write_guesses(run, json);
   json_open_array(json, "places", false);
   for (uint32_t i = 0; i < weak->places.n; i++)
     weak_memory_write_place(&weak->places.at[i], json);

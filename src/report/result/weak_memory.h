@@ -7,12 +7,18 @@
 #include "report/outcome.h"
 #include "ts/weak.h"
 
-/* Prints the lines about the memory model, the roles, the locked steps and the fences. */
+/* Prints the lines about the memory model, the roles, the locked steps, the fences and the
+ * guesses. An option that states a guess never stands alone, since a wrong one gives a false
+ * proof: it comes with a question about the real program, and the option for the other answer.
+ */
 void weak_memory_print(const struct ts_weak *, FILE *);
+/* If a result rests on a guess, prints its question, and the command for each answer. `command`
+ * repeats the check, and ends with a blank. */
+void weak_memory_print_question(const struct outcome *, const char *command, FILE *);
 /* Prints the result of the check without weak memory, if there was one. */
 void weak_memory_print_plain(const struct outcome *, FILE *);
-/* The options that would state all guesses. */
-const char *weak_memory_stating_options(const struct ts_weak *, struct arena *);
+/* Says which options would state all guesses, when they are right, and how to do without. */
+const char *weak_memory_advice(const struct ts_weak *, struct arena *);
 /* Sets `reason` and `guess_option` of an error that only a later reading has. The guess is NULL
  * if it is unknown. */
 void weak_memory_blame(struct outcome *, const struct ts_guess *, struct arena *);
