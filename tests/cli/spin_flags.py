@@ -151,8 +151,8 @@ def check_a_linear_run_ends_soon_after_the_depth(t):
 
 
 def check_only_cairn_check_uses_the_disk(t):
-    said = verify(t, "int x, y; init { do :: x = x * 69069 + y + 1 :: y = y * 1664525 + x + 1 :: x == y -> assert(x == y) od }\n",
-                  "-DBFS", "-DBFS_DISK", "-DMEMLIM=1", "-DNOREDUCE")
+    model = "int x, y; init { do :: x = x * 69069 + y + 1 :: y = y * 1664525 + x + 1 :: x == y -> skip od }\n"
+    said = verify(t, model, "-DBFS", "-DBFS_DISK", "-DMEMLIM=1", "-DNOREDUCE")
     assert "warning: -DBFS_DISK has no effect on the search: only cairn check" in said, said
     assert "out of memory" in said and said.count("hint: cairn check can go on on disk") == 1, said
     assert "disk" not in verify(t, CASES)

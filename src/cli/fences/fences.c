@@ -150,7 +150,8 @@ static void print_result(const struct fence_search *s) {
   print_written(s, "\nthese fences are needed unless the guesses are right:\n", is_for_guess);
   print_written(s, "\nthese fences may not be needed:\n", is_doubtful);
   if (s->result->strength != 0 && s->result->strength != FENCES_PROVED)
-    fputs("\nfences that only keep the buffers short may give a proof: try --fence all\n",
+    fputs("\nfences that only keep the buffers short may give a proof, for a program that has "
+          "them: try --fence all\n",
           stdout);
   printf("\nchecks      %u in %.2f s", s->trials.n, clock_now() - s->began);
   if (s->n_skipped > 0)
