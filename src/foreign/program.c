@@ -8,6 +8,7 @@
 #include "native/compile/file.h"
 #include "native/compile/users.h"
 
+#include "base/include.h"
 #include "foreign/header.h"
 
 #include <fcntl.h>
@@ -44,22 +45,18 @@ static bool write_header(const char *folder) {
 
 /* Appends the user's text, with cairn/model.h in place of each line that includes it. */
 static void paste_header(struct text *text, const struct program_request *request) {
-  const char *const end = request->text + request->length;
-  uint32_t number = 1;
-  for (const char *line = request->text, *next; line < end; line = next) {
-    char head[80];
-    int matched = 0;
-    next = memchr(line, '\n', (size_t)(end - line));
-    next = next == NULL ? end : next + 1;
-    snprintf(head, sizeof head, "%.*s", (int)(next - line), line);
-    if (sscanf(head, " # include %*1[<\"]cairn/model.h%*1[>\"]%n", &matched) == 0 &&
-        matched > 0) {
-      text_puts(text, foreign_header_text);
-      users_put_line(text, request->path, number);
-    }
-    text_add(text, line + matched, (size_t)(next - line - matched));
-    number++;
+  const char *rest = request->text;
+  uint32_t line = 1;
+  for (struct include d = {.end = rest}; include_next(&d);) {
+    if (d.is_hidden || strcmp(d.name, "cairn/model.h") != 0)
+      continue;
+    text_add(text, rest, (size_t)(d.begin - rest));
+    for (; rest < d.end; rest++)
+      line += *rest == '\n';
+    text_puts(text, foreign_header_text);
+    users_put_line(text, request->path, line);
   }
+  text_add(text, rest, request->length - (size_t)(rest - request->text));
 }
 
 /* Prepends the defines and the prologue, which sends the code's output to standard error, turns

@@ -8,6 +8,8 @@
 
 #include "cli/editor/places.h"
 
+#include "base/include.h"
+
 #include <dirent.h>
 #include <limits.h>
 #include <stdlib.h>
@@ -43,18 +45,14 @@ static json_t *text_of(const char *path) {
 
 /* True if the text of the file `path` has an #include of the part, active or not. */
 static bool has_directive(const char *text, const char *path, const struct document *part) {
-  char line[256], name[256], named[PATH_MAX];
-  struct stat a, b;
-  for (const char *c = text; c != NULL; c = strchr(c + 1, '\n')) {
-    snprintf(line, sizeof line, "%.255s", c);
-    if (sscanf(line, " # include \"%255[^\"]", name) == 1 &&
+  char named[PATH_MAX];
+  for (struct include d = {.end = text}; include_next(&d);)
+    if (!d.is_hidden && d.opening == '"' &&
         snprintf(named, sizeof named, "%.*s%s",
-                 *name == '/' ? 0 : (int)(source_base_name(path) - path), path,
-                 name) < PATH_MAX &&
-        stat(named, &a) == 0 && stat(part->path, &b) == 0 && a.st_dev == b.st_dev &&
-        a.st_ino == b.st_ino)
+                 *d.name == '/' ? 0 : (int)(source_base_name(path) - path), path,
+                 d.name) < PATH_MAX &&
+        source_same_file(named, part->path))
       return true;
-  }
   return false;
 }
 

@@ -8,6 +8,8 @@
  */
 #include "cli/mutate/idle_code.h"
 
+#include "base/include.h"
+
 #include <string.h>
 #include <sys/stat.h>
 #include <xxhash.h>
@@ -122,8 +124,7 @@ static bool add_path(struct finder *f, const char *path) {
 
 /* Looks in the folder of the file `beside`, and then in those of --include. */
 static void add_name(struct finder *f, const char *name, const char *beside) {
-  const int folder = *name == '/' ? 0 : (int)(source_base_name(beside) - beside);
-  bool is_found = add_path(f, arena_printf(f->arena, "%.*s%s", folder, beside, name));
+  bool is_found = add_path(f, include_beside(f->arena, beside, name));
   for (const struct parsed_model *p = f->c->parsed; p != NULL; p = p->earlier) {
     uint32_t cursor = 0;
     for (const char *path;
@@ -134,14 +135,8 @@ static void add_name(struct finder *f, const char *name, const char *beside) {
 
 /* Adds what an #include names, even in a comment or under a false condition. */
 static void add_includes(struct finder *f, const struct source *s) {
-  for (const char *at = s->text; (at = strchr(at, '#')) != NULL;) {
-    at += 1 + strspn(at + 1, " \t");
-    if (strncmp(at, "include", strlen("include")) != 0)
-      continue;
-    at += strlen("include");
-    at += strspn(at, " \t\"<");
-    add_name(f, arena_text(f->arena, at, strcspn(at, "\">\n")), s->name);
-  }
+  for (struct include d = {.end = s->text}; include_next(&d);)
+    add_name(f, d.name, s->name);
 }
 
 static struct finder open_finder(const struct campaign *c) {

@@ -9,6 +9,7 @@
 
 #include "driver/load/loaded.h"
 
+#include "base/include.h"
 #include "base/system/sort.h"
 
 #include <ctype.h>
@@ -23,9 +24,8 @@ struct scan {
   struct spin_words names, headers;
 };
 
-static void add_header(struct scan *scan, const char *from, const char *name, int length) {
-  const int folder = *name == '/' ? 0 : (int)(source_base_name(from) - from);
-  const char *path = arena_printf(scan->s->arena, "%.*s%.*s", folder, from, length, name);
+static void add_header(struct scan *scan, const char *from, const char *name) {
+  const char *path = include_beside(scan->s->arena, from, name);
   if (access(path, R_OK) != 0)
     return;
   for (uint32_t i = 0; i < scan->headers.n; i++)
@@ -35,35 +35,29 @@ static void add_header(struct scan *scan, const char *from, const char *name, in
     spin_add(scan->s, &scan->headers, "%s", path);
 }
 
-/* `at` follows the word "include" in the file `from`. */
-static void note_include(struct scan *scan, const char *from, const char *at) {
-  at += strspn(at, " \t");
-  const char opening = *at++;
-  if (opening != '"' && opening != '<')
-    return;
-  const int length = (int)strcspn(at, "\">\n");
-  if (opening == '"')
-    add_header(scan, from, at, length);
+static void note_include(struct scan *scan, const char *from, const struct include *d) {
+  if (d->opening == '"')
+    add_header(scan, from, d->name);
   for (uint32_t i = 0; i < scan->s->model_options.n; i++) {
     static const char option[] = "--link=-I";
     const char *given = scan->s->model_options.at[i];
     if (strncmp(given, option, sizeof option - 1) == 0)
-      add_header(scan, arena_printf(scan->s->arena, "%s/", given + sizeof option - 1), at,
-                 length);
+      add_header(scan, arena_printf(scan->s->arena, "%s/", given + sizeof option - 1), d->name);
   }
   for (uint32_t i = 0; i < scan->l->how.n_includes; i++)
-    add_header(scan, arena_printf(scan->s->arena, "%s/", scan->l->how.include[i]), at, length);
+    add_header(scan, arena_printf(scan->s->arena, "%s/", scan->l->how.include[i]), d->name);
 }
 
 /* Names that begin with "__" belong to the compiler. */
 static void scan_file(struct scan *scan, const struct source *file) {
+  for (struct include d = {.end = file->text}; include_next(&d);)
+    if (d.opening != '\0')
+      note_include(scan, file->name, &d);
   for (const char *at = file->text; *at != '\0';) {
     int n = 0;
     while ((unsigned char)at[n] < 128 && (isalnum((unsigned char)at[n]) || at[n] == '_'))
       n++;
-    if (n == 7 && strncmp(at, "include", 7) == 0)
-      note_include(scan, file->name, at + n);
-    else if (n > 0 && isalpha((unsigned char)at[*at == '_' ? 1 : 0]))
+    if (n > 0 && isalpha((unsigned char)at[*at == '_' ? 1 : 0]))
       spin_add(scan->s, &scan->names, "%.*s", n, at);
     at += n > 0 ? n : 1;
   }

@@ -1,10 +1,11 @@
 /* headers.c - finds the user's own C headers by the text of #include lines. See headers.h.
  *
- * Conditions are not evaluated, so a header may count although it is skipped. One whose name
- * comes from a macro is missed.
+ * Conditions are not evaluated, so a header may count although it is skipped, or in a comment.
+ * One whose name comes from a macro is missed.
  */
 #include "driver/load/headers.h"
 
+#include "base/include.h"
 #include "ir/embedded.h"
 
 #include <string.h>
@@ -23,11 +24,8 @@ struct headers {
 };
 
 /* Adds the named file from the directory of `other`. False if there is no such file. */
-static bool add_beside(struct headers *h, const struct source *other, const char *name,
-                       int length) {
-  const char *slash = strrchr(other->name, '/'), *why = NULL;
-  const int folder = slash == NULL || *name == '/' ? 0 : (int)(slash + 1 - other->name);
-  const char *path = arena_printf(h->arena, "%.*s%.*s", folder, other->name, length, name);
+static bool add_beside(struct headers *h, const char *other, const char *name) {
+  const char *path = include_beside(h->arena, other, name), *why = NULL;
   struct stat info;
   if (strcmp(path, "-") == 0 || stat(path, &info) != 0 || !S_ISREG(info.st_mode))
     return false;
@@ -43,20 +41,12 @@ static bool add_beside(struct headers *h, const struct source *other, const char
 /* Adds the files that `source` includes. A quoted name is looked up beside `source` first;
  * then in the model's directory, and then in those of -I. */
 static void scan(struct headers *h, const struct source *source) {
-  for (const char *at = source->text; (at = strchr(at, '#')) != NULL;) {
-    at += 1 + strspn(at + 1, " \t");
-    if (strncmp(at, "include", 7) != 0)
-      continue;
-    at += 7 + strspn(at + 7, " \t");
-    if (*at != '"' && *at != '<')
-      continue;
-    const int length = (int)strcspn(at + 1, "\">\n");
-    bool is_found = (*at == '"' && add_beside(h, source, at + 1, length)) ||
-                    add_beside(h, h->model, at + 1, length);
-    for (uint32_t i = 0; i < h->n_folders && !is_found; i++)
-      is_found =
-          add_beside(h, &(struct source){.name = arena_printf(h->arena, "%s/", h->folder[i])},
-                     at + 1, length);
+  for (struct include d = {.end = source->text}; include_next(&d);) {
+    bool is_found = (d.opening == '"' && add_beside(h, source->name, d.name)) ||
+                    add_beside(h, h->model->name, d.name);
+    /* #include_next may pass over the first files of that name. */
+    for (uint32_t i = 0; i < h->n_folders && (!is_found || d.kind == INCLUDE_NEXT); i++)
+      is_found = add_beside(h, arena_printf(h->arena, "%s/", h->folder[i]), d.name);
   }
 }
 
@@ -74,7 +64,7 @@ uint64_t headers_hash(const struct loaded *l) {
   }
   scan(&h, l->source);
   for (uint32_t i = 0; i < l->how.n_links; i++) /* from the current directory */
-    add_beside(&h, &(struct source){.name = ""}, l->how.link[i], (int)strlen(l->how.link[i]));
+    add_beside(&h, "", l->how.link[i]);
   for (uint32_t i = 0; i < h.found.n; i++) {
     hash = XXH3_64bits_withSeed(h.found.at[i]->text, h.found.at[i]->length, hash);
     scan(&h, h.found.at[i]);

@@ -10,6 +10,7 @@
 #include "lang/lang.h"
 
 #include "base/diag.h"
+#include "base/include.h"
 #include "base/system/object.h"
 #include "base/system/system.h"
 #include "foreign/foreign.h"
@@ -65,13 +66,9 @@ static bool has_word(const struct source *source, const char *name) {
 }
 
 static bool has_own_headers(const struct source *source) {
-  for (const char *at = source->text; (at = strstr(at, "include")) != NULL; at += 7) {
-    const char *after = at + 7;
-    while (*after == ' ' || *after == '\t')
-      after++;
-    if (*after == '"')
+  for (struct include d = {.end = source->text}; include_next(&d);)
+    if (!d.is_hidden && d.opening != '<')
       return true;
-  }
   return false;
 }
 

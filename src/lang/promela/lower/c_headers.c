@@ -7,6 +7,7 @@
  */
 #include "lang/promela/lower/embedded.h"
 
+#include "base/include.h"
 #include "lang/promela/parse/remark.h"
 
 #include <string.h>
@@ -25,29 +26,10 @@ static const char system_headers[] =
     "sys/uio.h sys/wait.h termios.h tgmath.h threads.h time.h uchar.h unistd.h wchar.h "
     "wctype.h";
 
-bool embedded_is_include(const struct embedded_word *w) {
-  return w->before == '#' && embedded_is_among(w, "include include_next import");
-}
-
-/* The name between the quotes or angle brackets of a directive. NULL if a macro gives it. */
-static const char *file_name(struct promela_lower *l, const struct embedded_word *w) {
-  /* embedded_skip() would take a quoted name for a string, and skip it. */
-  const char *at = *w->next == '"' ? w->next : embedded_skip(w->next);
-  if (*at != '"' && *at != '<')
-    return NULL;
-  return arena_text(l->arena, at + 1, strcspn(at + 1, "\">\n"));
-}
-
-static const char *path_beside(struct promela_lower *l, const char *other, const char *name) {
-  const char *slash = strrchr(other, '/');
-  const int folder = slash == NULL || *name == '/' ? 0 : (int)(slash - other + 1);
-  return arena_printf(l->arena, "%.*s%s", folder, other, name);
-}
-
 /* The path of the file beside the model or in a folder of -I, or NULL. */
 static const char *search(struct promela_lower *l, const char *name) {
   const struct ir_embedded *c = l->ir.embedded;
-  const char *path = path_beside(l, l->model->source->name, name);
+  const char *path = include_beside(l->arena, l->model->source->name, name);
   for (uint32_t i = 0; access(path, F_OK) != 0; i++) {
     if (i == c->arguments.n)
       return NULL;
@@ -58,19 +40,21 @@ static const char *search(struct promela_lower *l, const char *name) {
 }
 
 static bool is_system_header(struct promela_lower *l, const char *name) {
-  return name != NULL &&
-         embedded_is_among(&(struct embedded_word){.at = name, .length = strlen(name)},
+  return embedded_is_among(&(struct embedded_word){.at = name, .length = strlen(name)},
                            system_headers) &&
          search(l, name) == NULL;
 }
 
 /* Before revision 3, only a quoted name counted. */
 bool embedded_includes_own_file(struct promela_lower *l, const struct embedded_word *w) {
-  if (!embedded_is_include(w))
+  if (w->before != '#')
+    return false;
+  struct include d = {0};
+  if (!include_read(&d, w->at))
     return false;
   if (*w->next == '"')
     return true;
-  const bool may_be_own = !is_system_header(l, file_name(l, w));
+  const bool may_be_own = !is_system_header(l, d.name);
   return promela_record_revision(l->model, IR_REVISION_3, may_be_own);
 }
 
@@ -83,25 +67,24 @@ struct reader {
 };
 
 /* The file that a directive names. */
-struct include {
+struct header {
   const char *path; /* NULL for a system header, and if the file is not found */
   bool is_beside;   /* its name is quoted, and it was found from the including file */
   bool is_system;
 };
 
-static struct include resolve_include(struct promela_lower *l, const struct embedded_word *w,
-                                      const char *includer) {
-  const char *name = file_name(l, w);
-  if (name == NULL)
-    return (struct include){.path = NULL};
-  if (*w->next == '"') {
-    const char *path = path_beside(l, includer, name);
+static struct header resolve_include(struct promela_lower *l, const struct include *d,
+                                     const char *includer) {
+  if (d->opening == '\0')
+    return (struct header){.path = NULL};
+  if (d->opening == '"') {
+    const char *path = include_beside(l->arena, includer, d->name);
     if (access(path, F_OK) == 0)
-      return (struct include){.path = path, .is_beside = true};
+      return (struct header){.path = path, .is_beside = true};
   }
-  if (is_system_header(l, name))
-    return (struct include){.is_system = true};
-  return (struct include){.path = search(l, name)};
+  if (is_system_header(l, d->name))
+    return (struct header){.is_system = true};
+  return (struct header){.path = search(l, d->name)};
 }
 
 /* A file that is read so becomes a source of the model's arena, and so a part of its hash. It
@@ -146,19 +129,20 @@ static bool must_read(struct promela_lower *l, const char *path, bool hashes) {
 static void read_included(const struct reader *r, const char *text, const char *includer,
                           uint32_t depth, bool is_hashed) {
   struct promela_lower *l = r->l;
-  for (struct embedded_word w = {.at = text}; embedded_next_word(&w);) {
-    if (!embedded_is_include(&w))
+  for (struct include d = {.end = text}; include_next(&d);) {
+    if (d.is_hidden)
       continue;
-    const struct include file = resolve_include(l, &w, includer);
+    l->ir.embedded->has_memory = true;
+    const struct header file = resolve_include(l, &d, includer);
     if (file.is_system)
       continue;
-    const bool hashes = is_hashed && file.is_beside && embedded_is_word(&w, "include");
+    const bool hashes = is_hashed && file.is_beside && d.kind == INCLUDE_PLAIN;
     if (file.path != NULL && !must_read(l, file.path, hashes))
       continue;
     const char *included = NULL;
     if (file.path != NULL && depth < MAX_DEPTH)
       included = hashes ? read_hashed(l, file.path) : read_unhashed(l, file.path);
-    l->has_unread_c |= included == NULL || embedded_is_word(&w, "include_next");
+    l->has_unread_c |= included == NULL || d.kind == INCLUDE_NEXT;
     if (included != NULL) {
       r->note(l, included, r->is_global);
       read_included(r, included, file.path, depth + 1, hashes);

@@ -131,7 +131,6 @@ static void note_features(struct promela_lower *l, const char *text) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w)) {
     l->has_c_macros |= w.before == '#' && embedded_is_word(&w, "define");
-    l->ir.embedded->has_memory |= embedded_is_include(&w);
     l->hides_c_addresses |= embedded_is_among(
         &w, "_Generic __builtin_choose_expr __extension__ __real__ asm __asm __asm__");
     l->ir.embedded->has_memory |=

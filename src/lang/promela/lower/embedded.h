@@ -81,13 +81,12 @@ void embedded_note_names(struct promela_lower *, const char *text, bool is_globa
 
 /* ---- c_headers.c ---- */
 
-/* Whether the word begins a directive that includes a file. */
-bool embedded_is_include(const struct embedded_word *);
-/* Whether it does, and that may be a file of the user and not a header of the system. Records
- * revision 3 if the answer depends on it. */
+/* Whether the word begins a directive that may include a file of the user, and not a header of
+ * the system. Records revision 3 if the answer depends on it. */
 bool embedded_includes_own_file(struct promela_lower *, const struct embedded_word *);
 /* Calls `note` with the text of each file of the user that the text includes, recursively and
- * once for the model. Sets `has_unread_c` if there may be others. */
+ * once for the model. Sets `has_unread_c` if there may be others, and `has_memory` if the text
+ * includes any file. */
 void embedded_read_headers(struct promela_lower *, const char *text, bool is_global,
                            void (*note)(struct promela_lower *, const char *, bool is_global));
 
