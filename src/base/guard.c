@@ -14,6 +14,7 @@
 #include "base/guard.h"
 
 #include "base/clock.h"
+#include "base/exit_status.h"
 #include "base/system/system.h"
 
 #include <pthread.h>
@@ -21,7 +22,9 @@
 #include <signal.h>
 #include <stdatomic.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #define GUARD_STACK ((size_t)64 << 10)
 enum { GUARD_POLL = SIGURG, POLL_MS = 500 };
@@ -67,11 +70,12 @@ static _Thread_local struct {
   double overdue_at; /* or 0 */
   struct guard_thread *thread;
   unsigned round;
+  bool is_loading;
 } mine __attribute__((tls_model("initial-exec")));
 
 /* The variables below are changed only under the lock. */
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static unsigned opened;
+static atomic_uint opened;
 /* Counts the rounds. A round lasts from an outermost guard_open() to its guard_close(), and
  * timers last for one round. */
 static atomic_uint round_now;
@@ -79,6 +83,9 @@ static struct guard_thread *threads;
 static struct sigaction former[CAUGHT], former_poll;
 static pthread_key_t thread_key;
 static bool has_key;
+
+static pthread_once_t is_watched = PTHREAD_ONCE_INIT;
+static bool is_forked; /* the process is a child of user code */
 
 /* ---- handlers ---- */
 
@@ -165,6 +172,49 @@ static void on_poll(int number, siginfo_t *info, void *context) {
     leave_with(GUARD_STOPPED);
 }
 
+/* ---- the end of the process ---- */
+
+bool guard_is_inside(void) {
+  return mine.innermost != NULL || mine.is_loading;
+}
+
+static _Noreturn void end_without_verdict(void) {
+  fputs("error: the model's C code ends the process, so there is no verdict\n", stderr);
+  fflush(NULL);
+  _exit(EXIT_INCONCLUSIVE);
+}
+
+void guard_end_process(void) {
+  if (mine.innermost != NULL)
+    leave_with(GUARD_ABORT);
+  if (!is_forked && (mine.is_loading || opened > 0))
+    end_without_verdict();
+}
+
+/* The C library is ending the process or the thread by a way that nothing has intercepted. It
+ * is too late to end only the call. */
+static void on_end(void) {
+  if (guard_is_inside())
+    end_without_verdict();
+}
+
+static void on_fork(void) {
+  is_forked |= guard_is_inside();
+  mine.innermost = NULL;
+  mine.is_loading = false;
+}
+
+static void watch_process(void) {
+  atexit(on_end);
+  system_at_quick_exit(on_end);
+  pthread_atfork(NULL, NULL, on_fork);
+}
+
+void guard_set_loading(bool is_loading) {
+  pthread_once(&is_watched, watch_process);
+  mine.is_loading = is_loading;
+}
+
 /* ---- threads ---- */
 
 static void start_timer(struct guard_thread *t) {
@@ -218,6 +268,7 @@ static void on_thread_end(void *thread) {
   sigemptyset(&polls);
   sigaddset(&polls, GUARD_POLL);
   pthread_sigmask(SIG_BLOCK, &polls, NULL);
+  on_end();
   pthread_mutex_lock(&lock);
   drop_thread(thread);
   pthread_mutex_unlock(&lock);
@@ -270,6 +321,7 @@ static void restore_handler(int number, handler *by, const struct sigaction *bef
 }
 
 static void open_first(void) {
+  pthread_once(&is_watched, watch_process);
   has_key = has_key || pthread_key_create(&thread_key, on_thread_end) == 0;
   atomic_fetch_add(&round_now, 1);
   for (uint32_t i = 0; i < CAUGHT; i++)

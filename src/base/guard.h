@@ -56,4 +56,14 @@ enum guard_crash guard_call(void (*call)(void *), void *argument);
 /* Ends that call as a division by zero does on x86-64. */
 void guard_fail_division(void);
 
+/* User code is about to end the process. In a guarded call, this ends the call as abort() does.
+ * Where no call can be ended, it ends the process with a message and EXIT_INCONCLUSIVE. It
+ * returns in a child that the code has forked, and if no user code is in use. */
+void guard_end_process(void);
+/* Whether this thread runs user code: in a guarded call, or in the dynamic loader. */
+bool guard_is_inside(void);
+/* Brackets a call of the dynamic loader, which runs constructors or destructors. It holds a
+ * lock, so no jump may leave it. */
+void guard_set_loading(bool);
+
 #endif

@@ -4,9 +4,11 @@
 #include "base/machine.h"
 
 #include <dlfcn.h>
+#include <fcntl.h>
 #include <link.h>
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
 bool object_has_magic(const char *bytes) {
   return memcmp(bytes, ELFMAG, SELFMAG) == 0;
@@ -67,6 +69,43 @@ bool object_make_library(char *image, size_t size, bool *is_dynamic) {
       clear_flag_in(image + segment.p_offset, segment.p_filesz);
   }
   return *is_dynamic && !has_tls && header.e_type == ET_DYN;
+}
+
+static bool read_at(int fd, void *to, size_t bytes, uint64_t offset) {
+  return pread(fd, to, bytes, (off_t)offset) == (ssize_t)bytes;
+}
+
+/* Looks for the variable at this offset in one table of symbols. */
+static bool find_variable(int fd, const ElfW(Shdr) * table, uintptr_t offset, ElfW(Sym) * out) {
+  for (size_t at = 0; at < table->sh_size && read_at(fd, out, sizeof *out, table->sh_offset + at);
+       at += sizeof *out)
+    if (ELF64_ST_TYPE(out->st_info) == STT_OBJECT && offset - out->st_value < out->st_size)
+      return true;
+  return false;
+}
+
+/* The loader does not map the table of static names, so it is read from the file. */
+size_t object_variable_at(const void *address, uintptr_t *begin, char *name, size_t size) {
+  Dl_info info;
+  elf_header header;
+  ElfW(Shdr) table, names;
+  ElfW(Sym) symbol = {0};
+  const int fd = dladdr(address, &info) == 0 ? -1 : open(info.dli_fname, O_RDONLY | O_CLOEXEC);
+  if (fd < 0)
+    return 0;
+  bool is_found = false;
+  const size_t n = read_at(fd, &header, sizeof header, 0) ? header.e_shnum : 0;
+  memset(name, 0, size);
+  for (size_t i = 0; i < n && !is_found; i++)
+    is_found =
+        read_at(fd, &table, sizeof table, header.e_shoff + i * sizeof table) &&
+        (table.sh_type == SHT_SYMTAB || table.sh_type == SHT_DYNSYM) &&
+        find_variable(fd, &table, (uintptr_t)address - (uintptr_t)info.dli_fbase, &symbol) &&
+        read_at(fd, &names, sizeof names, header.e_shoff + table.sh_link * sizeof names) &&
+        pread(fd, name, size - 1, (off_t)(names.sh_offset + symbol.st_name)) > 0;
+  close(fd);
+  *begin = (uintptr_t)info.dli_fbase + symbol.st_value;
+  return is_found ? symbol.st_size : 0;
 }
 
 uintptr_t object_base(void *handle) {

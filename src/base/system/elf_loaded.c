@@ -1,4 +1,4 @@
-/* elf_loaded.c - the variables and imports of a loaded shared object in ELF. See object.h.
+/* elf_loaded.c - the variables, imports and bindings of a loaded object in ELF. See object.h.
  *
  * The dynamic loader lists objects in the order of loading. So an object's own libraries come
  * after it, and each after one that needs it. Together they are a *group*.
@@ -8,11 +8,13 @@
 #include <dlfcn.h>
 #include <link.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 typedef ElfW(Phdr) elf_segment;
 typedef ElfW(Dyn) elf_dynamic;
 typedef ElfW(Sym) elf_symbol;
-typedef ElfW(Rel) elf_relocation; /* one with an addend begins alike */
+typedef ElfW(Rela) elf_relocation; /* one without an addend begins alike */
 
 enum { GROUP_SIZE = 32 }; /* further libraries count as foreign */
 
@@ -109,59 +111,144 @@ void object_variables(const void *symbol, object_region *report, void *context) 
     }
 }
 
-/* ---- imports ---- */
+/* ---- references ---- */
 
 struct listing {
   struct group group;
   void *handle;
+  void (*visit)(struct listing *, const struct object *, const elf_relocation *,
+                const elf_symbol *, const char *name);
   object_name *report;
   void *context;
+  bool has_failed;
 };
 
-/* Whether the loader has bound the symbol to something outside the group. It prefers the
- * program's definition to a library's own. */
-static bool is_imported(const struct listing *l, const elf_symbol *symbol, const char *name) {
-  const unsigned binding = ELF64_ST_BIND(symbol->st_info); /* the same in 32 bits */
-  if (binding == STB_LOCAL)
-    return false;
-  const void *address = dlsym(RTLD_DEFAULT, name);
-  if (address == NULL)
-    address = dlsym(l->handle, name);
-  for (uint32_t i = 0; i < l->group.n; i++)
-    if (contains(&l->group.at[i], (uintptr_t)address))
-      return false;
-  return address != NULL || binding != STB_WEAK;
+static bool is_in_group(const struct group *g, uintptr_t address) {
+  for (uint32_t i = 0; i < g->n; i++)
+    if (contains(&g->at[i], address))
+      return true;
+  return false;
 }
 
-static void list_relocations(const struct listing *l, const struct object *o, long table,
-                             long size, bool has_addends) {
+static void visit_table(struct listing *l, const struct object *o, long table, long size,
+                        bool has_addends) {
   const elf_symbol *symbols = table_of(o, DT_SYMTAB);
   const char *names = table_of(o, DT_STRTAB), *first = table_of(o, table);
-  const size_t step = has_addends ? sizeof(ElfW(Rela)) : sizeof(elf_relocation);
+  const size_t step = has_addends ? sizeof(elf_relocation) : sizeof(ElfW(Rel));
   for (size_t at = 0, end = value_of(o, size); at < end; at += step) {
-    elf_relocation r;
-    memcpy(&r, first + at, sizeof r);
+    elf_relocation r = {0};
+    memcpy(&r, first + at, step);
     const elf_symbol *symbol = &symbols[sizeof r.r_info == 8 ? ELF64_R_SYM((uint64_t)r.r_info)
                                                              : ELF32_R_SYM(r.r_info)];
-    if (is_imported(l, symbol, names + symbol->st_name))
-      l->report(l->context, names + symbol->st_name);
+    if (ELF64_ST_BIND(symbol->st_info) != STB_LOCAL) /* the same in 32 bits */
+      l->visit(l, o, &r, symbol, names + symbol->st_name);
   }
+}
+
+/* Visits each reference to a name in the group of l->handle. False if that is not found. */
+static bool visit_references(struct listing *l) {
+  struct link_map *map = NULL;
+  if (dlinfo(l->handle, RTLD_DI_LINKMAP, (void *)&map) != 0)
+    return false;
+  l->group = group_at(map->l_ld);
+  for (const struct object *o = l->group.at; o < l->group.at + l->group.n; o++) {
+    visit_table(l, o, DT_JMPREL, DT_PLTRELSZ, value_of(o, DT_PLTREL) == DT_RELA);
+    visit_table(l, o, DT_RELA, DT_RELASZ, true);
+    visit_table(l, o, DT_REL, DT_RELSZ, false);
+  }
+  return l->group.n > 0;
+}
+
+/* ---- bindings ---- */
+
+/* The flag also prefers the C library to the program. So it would bypass an allocator that has
+ * replaced the C library's, such as that of a sanitizer. */
+int object_own_names_flag(void) {
+#ifdef RTLD_DEEPBIND
+  Dl_info allocator, library;
+  if (dladdr(dlsym(RTLD_DEFAULT, "malloc"), &allocator) != 0 &&
+      dladdr(dlsym(RTLD_DEFAULT, "gnu_get_libc_version"), &library) != 0 &&
+      allocator.dli_fbase == library.dli_fbase)
+    return RTLD_DEEPBIND;
+#endif
+  return 0;
+}
+
+static bool is_writable(const struct object *o, uintptr_t address) {
+  for (const elf_segment *s = o->segment; s < o->segment + o->n_segments; s++)
+    if (s->p_type == PT_LOAD && address - (o->base + s->p_vaddr) < s->p_memsz)
+      return (s->p_flags & PF_W) != 0;
+  return false;
+}
+
+/* The loader has protected the whole pages of PT_GNU_RELRO. */
+static bool overwrite(const struct object *o, uintptr_t at, uintptr_t value) {
+  const uintptr_t bytes = (uintptr_t)sysconf(_SC_PAGESIZE), page = at & -bytes;
+  const elf_segment *s = segment_of(o, PT_GNU_RELRO);
+  const bool is_protected = s != NULL && page >= ((o->base + s->p_vaddr) & -bytes) &&
+                            page + bytes <= o->base + s->p_vaddr + s->p_memsz;
+  if (is_protected && mprotect((void *)page, bytes, PROT_READ | PROT_WRITE) != 0)
+    return false;
+  memcpy((void *)at, &value, sizeof value);
+  return !is_protected || mprotect((void *)page, bytes, PROT_READ) == 0;
+}
+
+/* A name that the group does not define means what it means in the program, which may have its
+ * own copy of a variable such as `environ`. A reference into the group stays, as does one that
+ * points into no object. */
+static void bind_reference(struct listing *l, const struct object *o, const elf_relocation *r,
+                           const elf_symbol *symbol, const char *name) {
+  const uintptr_t at = o->base + r->r_offset, addend = (uintptr_t)r->r_addend;
+  const bool is_copy = symbol->st_shndx != SHN_UNDEF && symbol->st_value == r->r_offset;
+  uintptr_t bound, wanted;
+  if (is_copy || ELF64_ST_TYPE(symbol->st_info) == STT_TLS || !is_writable(o, at))
+    return;
+  memcpy(&bound, (const void *)at, sizeof bound);
+  bound -= addend;
+  const uintptr_t nearest = (uintptr_t)dlsym(l->handle, name);
+  const uintptr_t global = (uintptr_t)dlsym(RTLD_DEFAULT, name);
+  const uintptr_t substitute = (uintptr_t)object_substitute(name);
+  const bool is_own = is_in_group(&l->group, nearest);
+  Dl_info info;
+  if (!is_own && substitute == 0)
+    wanted = bound == nearest && global != 0 ? global : bound;
+  else if (!is_in_group(&l->group, bound) && dladdr((const void *)bound, &info) != 0)
+    wanted = is_own ? nearest : substitute;
+  else
+    wanted = bound;
+  if (wanted != bound && !overwrite(o, at, wanted + addend))
+    l->has_failed = true;
+}
+
+bool object_bind(void *handle) {
+  struct listing l = {.handle = handle, .visit = bind_reference};
+  return visit_references(&l) && !l.has_failed;
+}
+
+/* ---- imports ---- */
+
+static void report_import(struct listing *l, const struct object *o, const elf_relocation *r,
+                          const elf_symbol *symbol, const char *name) {
+  const void *address = dlsym(l->handle, name);
+  (void)o, (void)r;
+  if (address == NULL)
+    address = dlsym(RTLD_DEFAULT, name);
+  if (!is_in_group(&l->group, (uintptr_t)address) &&
+      (address != NULL || ELF64_ST_BIND(symbol->st_info) != STB_WEAK))
+    l->report(l->context, name);
 }
 
 /* The compiler's start-up file has one constructor. */
 bool object_imports(void *handle, object_name *report, void *context,
                     struct object_traits *traits) {
-  struct link_map *map = NULL;
-  if (dlinfo(handle, RTLD_DI_LINKMAP, (void *)&map) != 0)
+  struct listing l = {
+      .handle = handle, .visit = report_import, .report = report, .context = context};
+  if (!visit_references(&l))
     return false;
-  const struct listing l = {group_at(map->l_ld), handle, report, context};
   *traits = (struct object_traits){.has_libraries = l.group.n > 1};
   for (const struct object *o = l.group.at; o < l.group.at + l.group.n; o++) {
-    list_relocations(&l, o, DT_JMPREL, DT_PLTRELSZ, value_of(o, DT_PLTREL) == DT_RELA);
-    list_relocations(&l, o, DT_RELA, DT_RELASZ, true);
-    list_relocations(&l, o, DT_REL, DT_RELSZ, false);
     traits->has_constructors |= value_of(o, DT_INIT_ARRAYSZ) > sizeof(void *);
     traits->has_thread_locals |= segment_of(o, PT_TLS) != NULL;
   }
-  return l.group.n > 0;
+  return true;
 }

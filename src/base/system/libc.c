@@ -1,6 +1,8 @@
 /* libc.c - extensions of C libraries, which Cairn can do without. See system.h. */
 #include "base/system/system.h"
 
+#include <stdlib.h>
+
 #ifdef __GLIBC__
 #include <malloc.h>
 #include <stdio_ext.h>
@@ -19,6 +21,14 @@ void system_tune_heap(void) {
   mallopt(M_MMAP_THRESHOLD, 32 << 10);
   if (getrlimit(RLIMIT_AS, &addresses) == 0 && addresses.rlim_cur != RLIM_INFINITY)
     mallopt(M_ARENA_MAX, 1);
+#endif
+}
+
+void system_at_quick_exit(void (*handler)(void)) {
+#ifdef __linux__
+  at_quick_exit(handler);
+#else
+  (void)handler;
 #endif
 }
 

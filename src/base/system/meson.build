@@ -6,7 +6,7 @@ system_sources = files('libc.c', system_layer + '.c')
 if is_browser
   system_sources += files('wasm.c')
 else
-  system_sources += files(is_macos ? ['macho.c'] : ['elf.c', 'elf_loaded.c'])
+  system_sources += files(is_macos ? ['macho.c'] : ['elf.c', 'elf_endings.c', 'elf_loaded.c'])
   system_sources += files(system_layer + '_machine.c', 'gmp_big.c')
 endif
 is_stable = system_layer == 'linux' and cc.has_header('gnu/libc-version.h')

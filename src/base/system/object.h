@@ -19,6 +19,21 @@ const char *object_link_flag(bool is_user_code);
 /* dlopen() for an installed library, such as "libz3". `version` is "" or a suffix like ".4". */
 void *object_open_library(const char *name, const char *version, int mode);
 
+/* User code is bound as in a program of its own: its definitions and those of its libraries
+ * precede all others. Its calls that would end the process go to guard_end_process().
+ * The flag for dlopen() does the first for constructors, where the system can. object_bind()
+ * must follow, and returns false if the system refuses it. */
+int object_own_names_flag(void);
+bool object_bind(void *handle);
+/* The function that replaces the C library's of this name, or NULL. */
+const void *object_substitute(const char *name);
+/* Makes the same replacements in code that libtcc has linked, by the functions' addresses. */
+void object_substitute_in(void *memory, size_t bytes);
+
+/* Writes the name of the variable at this address, which may be static, and returns its size
+ * and in *begin its address. Returns 0 if the object's file does not tell. */
+size_t object_variable_at(const void *address, uintptr_t *begin, char *name, size_t size);
+
 /* Reports the variables of the loaded object that contains `symbol`, and those of its own
  * libraries (see below), as regions to add and to remove again. */
 typedef void object_region(void *context, const void *at, size_t bytes, int add);

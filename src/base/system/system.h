@@ -100,6 +100,8 @@ bool system_timer_sent(struct system_timer *, const siginfo_t *);
 void system_tune_heap(void);
 /* Returns freed memory to the system. */
 void system_trim_heap(void);
+/* As at_quick_exit(), where there is one. */
+void system_at_quick_exit(void (*handler)(void));
 
 struct system_filter {
   ssize_t (*write)(void *filter, const char *text, size_t n); /* returns 0 on failure */

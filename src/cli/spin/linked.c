@@ -34,7 +34,7 @@ static uintptr_t load(struct arena *arena, int file, bool *is_dynamic) {
     return 0;
   const struct text object = {
       .at = image, .length = size, .budget = arena_budget(arena), .purpose = BUDGET_CODE};
-  void *library = load_library(&object, &copy);
+  void *library = load_library(&object, LOAD_PROGRAM, &copy);
   return library != NULL ? object_base(library) : 0;
 }
 

@@ -13,6 +13,7 @@
 #include "native/compile/file.h"
 
 #include "base/guard.h"
+#include "base/system/object.h"
 #include "base/system/system.h"
 
 #include <dlfcn.h>
@@ -20,14 +21,31 @@
 #include <stdio.h>
 #include <unistd.h>
 
-static void *open_sealed(const struct text *object, int *fd) {
+static void close_handle(void *handle) {
+  guard_set_loading(true);
+  dlclose(handle);
+  guard_set_loading(false);
+}
+
+static void *open_path(const char *path, enum load_kind kind) {
+  const int flag = kind == LOAD_USER_CODE ? object_own_names_flag() : 0;
+  guard_set_loading(true);
+  void *handle = dlopen(path, RTLD_NOW | RTLD_LOCAL | flag);
+  guard_set_loading(false);
+  if (handle == NULL || kind == LOAD_GENERATED || object_bind(handle))
+    return handle;
+  close_handle(handle);
+  return NULL;
+}
+
+static void *open_sealed(const struct text *object, enum load_kind kind, int *fd) {
   *fd = system_memory_file();
   if (*fd < 0)
     return NULL;
   char name[64];
   snprintf(name, sizeof name, "%s/%d", system_descriptors, *fd);
   if (file_write(*fd, object->at, object->length) && system_seal(*fd)) {
-    void *handle = dlopen(name, RTLD_NOW | RTLD_LOCAL);
+    void *handle = open_path(name, kind);
     if (handle != NULL)
       return handle;
   }
@@ -36,7 +54,7 @@ static void *open_sealed(const struct text *object, int *fd) {
   return NULL;
 }
 
-static void *open_private(const struct text *object) {
+static void *open_private(const struct text *object, enum load_kind kind) {
   void *handle = NULL;
   struct text path;
   text_init(&path, object->budget, object->purpose);
@@ -47,7 +65,7 @@ static void *open_private(const struct text *object) {
     if (fd >= 0) {
       bool written = file_write(fd, object->at, object->length);
       if (close(fd) == 0 && written)
-        handle = dlopen(path.at, RTLD_NOW | RTLD_LOCAL);
+        handle = open_path(path.at, kind);
     }
     path.at[folder] = '\0';
     file_remove_folder(path.at);
@@ -56,9 +74,9 @@ static void *open_private(const struct text *object) {
   return handle;
 }
 
-void *load_library(const struct text *object, int *fd) {
-  void *handle = open_sealed(object, fd);
-  return handle != NULL ? handle : open_private(object);
+void *load_library(const struct text *object, enum load_kind kind, int *fd) {
+  void *handle = open_sealed(object, kind, fd);
+  return handle != NULL ? handle : open_private(object, kind);
 }
 
 bool load_object(const struct text *object, const struct unit *unit, struct budget *budget,
@@ -70,7 +88,7 @@ bool load_object(const struct text *object, const struct unit *unit, struct budg
     reason_limit(why, "the memory budget has no room for the compiled model");
     return false;
   }
-  out->handle = load_library(object, &out->fd);
+  out->handle = load_library(object, unit->is_user_code ? LOAD_USER_CODE : LOAD_GENERATED, &out->fd);
   if (out->handle == NULL) {
     const char *message = dlerror();
     text_printf(&why->text, "the compiled model cannot be loaded: %.200s",
@@ -96,7 +114,7 @@ bool load_object(const struct text *object, const struct unit *unit, struct budg
 
 void load_free(struct load_code *code, struct budget *budget) {
   if (code->handle != NULL)
-    dlclose(code->handle);
+    close_handle(code->handle);
   if (code->fd >= 0)
     close(code->fd);
   if (code->bytes > 0)

@@ -17,8 +17,12 @@ struct load_code {
 /* Nothing is loaded. */
 #define LOAD_NONE ((struct load_code){.fd = -1})
 
+/* The last two are bound by object_bind(). A program copies variables of the C library while it
+ * is loaded, and must get those that are in use, so it has no object_own_names_flag(). */
+enum load_kind { LOAD_GENERATED, LOAD_USER_CODE, LOAD_PROGRAM };
+
 /* As dlopen(). *fd is -1, or must stay open while the object is loaded. */
-void *load_library(const struct text *object, int *fd);
+void *load_library(const struct text *object, enum load_kind, int *fd);
 
 /* Loads the object, looks up the unit's symbol and checks its version. On failure, returns
  * false and appends a sentence to *why. */

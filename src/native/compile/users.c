@@ -11,6 +11,7 @@
 #include "base/clock.h"
 #include "base/guard.h"
 #include "base/phase.h"
+#include "base/system/object.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -68,6 +69,8 @@ struct by_libtcc {
 static void call_libtcc(void *context) {
   struct by_libtcc *b = context;
   b->done = instant_build(b->unit, b->budget, &b->code->tcc, b->why);
+  if (b->done)
+    object_substitute_in(b->code->tcc.memory, b->code->tcc.bytes);
 }
 
 /* The call is guarded because some invalid C, such as comparing structures, crashes libtcc. */

@@ -24,6 +24,13 @@ void __ubsan_handle_negate_overflow(void *_At, void *_A) {}
 #pragma GCC visibility pop
 #endif
 
+/* The constructors of linked code run before Cairn can replace these two. They have no handlers,
+ * but quick_exit() has (base/guard.c). */
+#if defined __linux__ && !defined __TINYC__
+__attribute__((weak)) void _exit(int _Status) { quick_exit(_Status); }
+__attribute__((weak)) void _Exit(int _Status) { quick_exit(_Status); }
+#endif
+
 /* The header of a block. It starts with space for what the C library writes into free memory.
  * The mark is volatile because a compiler may otherwise drop a store just before free(). */
 struct cairn_block {
