@@ -66,8 +66,9 @@ static void read_name(struct include *d, const char *at) {
 }
 
 bool include_read(struct include *d, const char *at) {
-  static const char *const word[] = {
-      [INCLUDE_PLAIN] = "include", [INCLUDE_NEXT] = "include_next", [INCLUDE_IMPORT] = "import"};
+  static const char *const word[] = {[INCLUDE_PLAIN] = "include",
+                                     [INCLUDE_NEXT] = "include_next",
+                                     [INCLUDE_IMPORT] = "import"};
   at = skip_blanks(d, at);
   for (size_t i = 0; i < sizeof word / sizeof *word; i++) {
     const char *end = match(at, word[i]);

@@ -34,6 +34,7 @@ struct driver_mode { /* all zero: behave like `cairn check` */
    */
   const char *trail_stem, *trail_suffix;
   bool keeps_trails;
+  bool shares_streams; /* other threads may use standard output and error, as in the library */
   /* If set, only unexpected violations leave a trail, with this before the extension of its
    * name. */
   const char *test_suffix;

@@ -2,12 +2,13 @@
 #include "foreign/foreign.h"
 
 #include "base/clock.h"
+#include "native/untracked.h"
 
 #include <assert.h>
 #include <string.h>
 
-static void close_guard(void *unused) {
-  (void)unused;
+static void close_program(void *foreign) {
+  untracked_close(((struct foreign *)foreign)->statics);
   guard_close();
 }
 
@@ -54,9 +55,12 @@ static struct span span_of(const struct source *source, uint32_t line) {
 }
 
 /* Compiles or loads the model, and installs the crash guard until the arena is closed. */
-static const struct cairn_model *open_program(struct arena *arena, struct diag *diag,
+static const struct cairn_model *open_program(struct foreign *f, struct arena *arena,
+                                              struct diag *diag,
                                               const struct foreign_request *request) {
-  const struct program_request program = {.path = request->source->name,
+  const struct users_code *code = NULL;
+  const struct program_request program = {.code = &code,
+                                          .path = request->source->name,
                                           .text = request->source->text,
                                           .length = request->source->length,
                                           .is_object = request->is_object,
@@ -75,7 +79,8 @@ static const struct cairn_model *open_program(struct arena *arena, struct diag *
     return NULL;
   }
   guard_open();
-  arena_at_close(arena, close_guard, NULL);
+  arena_at_close(arena, close_program, f);
+  f->statics = untracked_open_statics(arena, code);
   return model;
 }
 
@@ -113,7 +118,8 @@ struct foreign *foreign_open(struct arena *arena, struct diag *diag,
                              const struct foreign_request *request) {
   struct foreign *f = ARENA_NEW(arena, struct foreign);
   f->is_trusted = request->functions != NULL;
-  f->model = f->is_trusted ? take_functions(diag, request) : open_program(arena, diag, request);
+  f->model =
+      f->is_trusted ? take_functions(diag, request) : open_program(f, arena, diag, request);
   if (f->model == NULL)
     return NULL;
   f->model = upgrade_model(arena, f->model);
@@ -151,6 +157,7 @@ void foreign_finish(struct foreign *f, struct arena *arena,
   f->exprs = properties->exprs;
   f->ts.shape = shape;
   f->ts.self = f;
+  f->ts.statics = f->statics != NULL ? untracked_interface(f->statics) : NULL;
   f->ts.is_serial = !(f->model->abi & CAIRN_THREAD_SAFE);
   f->code = foreign_code;
   if (f->model->ends == NULL)

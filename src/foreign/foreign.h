@@ -26,6 +26,7 @@ struct foreign {
   struct ts_code code; /* foreign_code, without the functions that the model lacks */
   const struct cairn_model *model;   /* a copy, extended to the current version of the struct */
   bool is_trusted;                   /* callbacks of a library client, which are not guarded */
+  struct untracked *statics;         /* its variables; NULL if it is trusted */
   const struct foreign_exprs *exprs; /* the expressions of the command line */
   uint32_t crash_action;             /* the number of the extra action */
   /* the first fault for crashes; those of enum foreign_fault precede it */

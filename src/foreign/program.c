@@ -136,6 +136,8 @@ const void *program_open(struct arena *arena, const struct program_request *requ
                                  : compile_text(program, arena, request, &reason);
   *why = done ? NULL : users_sentence(arena, &reason, line);
   reason_free(&reason);
+  if (request->code != NULL)
+    *request->code = &program->code;
   if (done)
     return users_symbol(&program->code);
   arena_poll(arena); /* a compilation that was stopped is no error in the model */

@@ -5,9 +5,12 @@
 #include "base/arena.h"
 #include "native/native.h"
 
+struct users_code;
+
 struct program_request {
-  const char *path; /* of the text, for messages and #include */
-  const char *text; /* C, or the bytes of a shared object */
+  const struct users_code **code; /* gets the loaded code, unless it is NULL */
+  const char *path;               /* of the text, for messages and #include */
+  const char *text;               /* C, or the bytes of a shared object */
   size_t length;
   bool is_object;
   const char *symbol;   /* of the exported structure, whose first word is its version */

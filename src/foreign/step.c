@@ -8,8 +8,10 @@
 #include "foreign/foreign.h"
 
 #include "base/bits.h"
+#include "native/untracked.h"
 
 #include <string.h>
+#include <xxhash.h>
 
 struct successor_call {
   struct cairn_out out; /* first, because the model passes it back */
@@ -20,7 +22,29 @@ struct successor_call {
   struct ts_event from, at; /* the cursor; the event of the last successor */
   bool has_begun, is_done;  /* `at` is valid; further successors are ignored */
   bool is_full;
+  bool is_recorded;
+  uint64_t result; /* if so: a hash of all that the model has reported */
 };
+
+static bool wants_result(const struct foreign *f) {
+  return f->statics != NULL && untracked_wants_result(f->statics, f->shape.max_bytes);
+}
+
+/* `function` tells the model's functions apart. */
+static void record(const struct foreign *f, uint64_t function, const uint8_t *state,
+                   uint64_t result) {
+  untracked_after_call(f->statics, 0);
+  untracked_record(f->statics, XXH3_64bits_withSeed(state, f->shape.max_bytes, function),
+                   result);
+}
+
+static void hash_event(struct successor_call *g, uint32_t action, uint32_t error,
+                       const void *state) {
+  const uint32_t head[] = {action, error};
+  g->result = XXH3_64bits_withSeed(head, sizeof head, g->result);
+  if (state != NULL)
+    g->result = XXH3_64bits_withSeed(state, g->f->shape.max_bytes, g->result);
+}
 
 static bool is_before(struct ts_event a, struct ts_event b) {
   return a.action < b.action || (a.action == b.action && a.choice < b.choice);
@@ -90,6 +114,8 @@ static bool next_event(struct successor_call *g, uint32_t action) {
 
 static void on_successor(struct cairn_out *out, uint32_t action, const void *state) {
   struct successor_call *g = (struct successor_call *)(void *)out;
+  if (g->is_recorded)
+    hash_event(g, action, TS_NONE, state);
   if (!g->is_done && next_event(g, action))
     append(g, g->at, TS_FINE, 0, state);
 }
@@ -99,6 +125,8 @@ static void on_successor(struct cairn_out *out, uint32_t action, const void *sta
 static void on_failure(struct cairn_out *out, uint32_t action, uint32_t error,
                        const void *state) {
   struct successor_call *g = (struct successor_call *)(void *)out;
+  if (g->is_recorded)
+    hash_event(g, action, error, state);
   if (g->is_done || !next_event(g, action))
     return;
   if (error >= g->f->model->n_errors)
@@ -119,11 +147,14 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
                              .state = state,
                              .skip = skip,
                              .batch = out,
-                             .from = *cursor};
+                             .from = *cursor,
+                             .is_recorded = wants_result(foreign_of(ts))};
   (void)length;
   const enum guard_crash crash = foreign_call(g.f, call_successors, &g);
   if (crash == GUARD_STOPPED)
     return TS_STOPPED;
+  if (g.is_recorded)
+    record(g.f, UINT64_MAX, state, g.result + crash);
   if (crash != GUARD_OK && !g.is_done)
     stop_with(&g, g.f->crash_fault + crash - GUARD_SEGV);
   *cursor = g.from;
@@ -171,6 +202,9 @@ static int64_t value_of(const struct foreign *f, int (*own)(const void *), uint3
                         const uint8_t *state, uint32_t *fault) {
   struct condition_call a = {f, own, expression, state, 0};
   const enum guard_crash crash = foreign_call(f, call_condition, &a);
+  if (crash == GUARD_OK && wants_result(f))
+    record(f, own != NULL ? (uintptr_t)own : expression, state,
+           own != NULL ? a.value != 0 : (uint64_t)a.value);
   *fault = crash == GUARD_OK || crash == GUARD_STOPPED ? TS_NONE
                                                        : f->crash_fault + crash - GUARD_SEGV;
   return a.value;

@@ -21,6 +21,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <xxhash.h>
 
 /* The loaded C code of a model. */
 struct fragments {
@@ -62,9 +63,25 @@ static uint32_t state_length(const struct fragments *p, uint32_t live) {
 }
 
 /* Only c_state and c_track have room for a pointer. */
+static bool has_address(const struct fragments *p, const uint8_t *row, uint32_t live) {
+  return p->model->embedded->c_states.n > 0 &&
+         untracked_has_address(p->untracked, row, state_length(p, live));
+}
+
 static void find_addresses(const struct fragments *p, const uint8_t *row, uint32_t live) {
-  if (p->model->embedded->c_states.n > 0)
-    untracked_find_addresses(p->untracked, row, state_length(p, live));
+  struct ts_memory *memory = untracked_interface(p->untracked);
+  memory->has_addresses = memory->has_addresses || has_address(p, row, live);
+}
+
+/* A new heap block has another address each time, so a row with a pointer is left out. */
+static uint64_t hash_result(const struct fragments *p, const struct call_args *c,
+                            enum guard_crash crash) {
+  const bool has_value =
+      c->holds && p->model->embedded->fragments.at[c->fragment]->is_expression;
+  const uint64_t seed = (uint64_t)(has_value ? (uint32_t)*c->value : 0) << 32 |
+                        (uint64_t)crash << 1 | (c->holds != 0);
+  return XXH3_64bits_withSeed(
+      c->row, has_address(p, c->row, c->live) ? 0 : state_length(p, c->live), seed);
 }
 
 /* Implements ts_fragments.call. Returns 0, the number of a crash, TS_FRAGMENT_STOPPED, or
@@ -80,9 +97,19 @@ static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_
                         .live = live,
                         .value = value,
                         .own_errno = p->own_errno};
+  if (p->untracked != NULL && untracked_interface(p->untracked)->refuses_statements &&
+      !p->model->embedded->fragments.at[fragment]->is_expression)
+    return TS_FRAGMENT_REFUSED;
+  const bool is_recorded =
+      p->untracked != NULL && untracked_wants_result(p->untracked, state_length(p, live));
+  const uint64_t key = is_recorded ? XXH3_64bits_withSeed(row, state_length(p, live),
+                                                          (uint64_t)fragment << 32 | self)
+                                   : 0;
   const enum guard_crash crash = guard_call(call_fragment, &c);
   if (p->untracked != NULL)
     untracked_after_call(p->untracked, fragment);
+  if (is_recorded && crash != GUARD_STOPPED)
+    untracked_record(p->untracked, key, hash_result(p, &c, crash));
   if (p->untracked != NULL && untracked_interface(p->untracked)->seeks_addresses)
     find_addresses(p, row, live);
   if (crash == GUARD_ABORT)
@@ -329,6 +356,7 @@ static void open_memory(struct fragments *p, struct imports imports) {
   struct ts_memory *memory = untracked_interface(p->untracked);
   memory->external = imports.external;
   memory->has_addresses = imports.has_foreign_heap && c->c_states.n > 0;
+  memory->has_heap = imports.allocates;
   memory->has_libraries = imports.has_libraries;
   if (c->uses & IR_PUTRAIL)
     memory->requests = &p->table->pan->requests;

@@ -358,6 +358,8 @@ void fragments_text(const struct ir_model *model, struct text *t) {
   text_puts(t, "#define CAIRN_RESTORES_HEAP\n");
   if (c->names_random && !c->defines_random)
     text_puts(t, "#define CAIRN_RESTORES_RANDOM\n");
+  if (c->needs_cc)
+    text_puts(t, "#define CAIRN_LINKS\n");
   text_puts(t, users_prologue);
   text_puts(t, head);
   put_frames(t, model);

@@ -41,6 +41,9 @@ static const char mathematical[] =
     "isinf isnan j0 j1 jn ldexp lgamma llrint llround log log10 log1p log2 logb lrint lround "
     "modf nan nearbyint nextafter pow remainder rint round scalbn signbit sin sincos sinh sqrt "
     "tan tanh tgamma trunc y0 y1 yn ";
+/* users.inc builds its generators from these, whose state is the caller's. */
+static const char reentrant[] = " drand48_r erand48 initstate_r jrand48 lrand48_r mrand48_r "
+                                "nrand48 random_r srand48_r ";
 /* users.inc replaces these in the model's own text, but not in linked code. */
 static const char replaced_allocators[] = " calloc malloc realloc ";
 static const char other_allocators[] =
@@ -65,7 +68,7 @@ struct findings {
   const struct ir_model *model;
   const char *external;  /* the first name with external state, or NULL */
   const char *allocator; /* one whose blocks are not restored, or NULL */
-  bool outlasts_load, reads_input, uses_errno, uses_environment;
+  bool outlasts_load, reads_input, uses_errno, uses_environment, allocates;
 };
 
 struct name {
@@ -120,9 +123,10 @@ static void note_import(void *findings, const char *symbol) {
   } else if (is_in(" getenv ", name)) {
     f->uses_environment = true;
   } else if (is_in(replaced_allocators, name) || is_in(other_allocators, name)) {
+    f->allocates = true;
     if (f->model->embedded->needs_cc || is_in(other_allocators, name))
       f->allocator = arena_printf(f->model->arena, "%s", name.at);
-  } else if (!is_in(stateless, name) && !is_mathematical(name)) {
+  } else if (!is_in(stateless, name) && !is_in(reentrant, name) && !is_mathematical(name)) {
     note_external(f, name.at);
     f->reads_input |= is_in(for_input, name);
     f->outlasts_load |= !is_in(for_files, name);
@@ -183,7 +187,7 @@ struct imports imports_examine(const struct ir_model *model, const struct users_
   f.outlasts_load |= f.reads_input;
   const bool was_used =
       (f.outlasts_load || traits.has_libraries) && atomic_exchange(&is_process_used, true);
-  struct imports imports = {.has_libraries = traits.has_libraries};
+  struct imports imports = {.has_libraries = traits.has_libraries, .allocates = f.allocates};
   imports.has_foreign_heap = f.allocator != NULL;
   imports.own_errno = f.uses_errno ? ARENA_NEW(model->arena, int) : NULL;
   imports.environment = f.uses_environment ? open_environment(model->arena) : NULL;

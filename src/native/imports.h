@@ -22,6 +22,7 @@ struct imports {
   bool has_libraries;           /* that were loaded with it */
   int *own_errno; /* the code's errno between its calls; NULL if it does not use errno */
   struct environment *environment; /* NULL if it does not call getenv */
+  bool allocates;
   bool has_foreign_heap; /* its blocks may lie anywhere, so any state may point to one */
 };
 

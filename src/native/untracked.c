@@ -6,7 +6,8 @@
  * intervals that keep the cost per call constant, and at the end.
  *
  * The search does not restore this memory when it moves to another state, so after a change the
- * successors of a state may depend on the order of the search.
+ * successors of a state may depend on the order of the search. To detect that, the results of
+ * calls are then kept in a small cache, and compared.
  */
 #include "native/untracked.h"
 
@@ -18,16 +19,21 @@
 #include "base/system/object.h"
 
 #include <assert.h>
-#include <dlfcn.h>
+#include <ctype.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <string.h>
 
 enum {
   CHUNK_BYTES = 4096,
   LARGE_BYTES = 256 << 10,
-  BYTES_PER_NANOSECOND = 8, /* of a pass over the memory, for the work clock */
-  BYTES_PER_CALL = 512,     /* compared on average */
-  EAGER_BYTES = 16 << 20    /* compared for each fragment before the intervals start */
+  BYTES_PER_NANOSECOND = 8,  /* of a pass over the memory, for the work clock */
+  BYTES_PER_CALL = 512,      /* compared on average */
+  EAGER_BYTES = 16 << 20,    /* compared for each fragment before the intervals start */
+  RECORDED_BYTES = 64 << 20, /* of states, after one TS_MEMORY_RECORD */
+  RESULTS = 1 << 13,
+  MAX_NAMED = 8,
+  NAME_BYTES = 80
 };
 
 static const uint8_t zeros[CHUNK_BYTES];
@@ -44,9 +50,14 @@ struct chunk {
   uint8_t *aside;  /* likewise at TS_MEMORY_SET_ASIDE */
 };
 
+struct result {
+  uint64_t call, hash;
+};
+
 struct untracked {
-  struct ts_memory memory; /* must be first: request() casts it back */
-  const struct ir_model *model;
+  struct ts_memory memory;      /* must be first: request() casts it back */
+  const struct ir_model *model; /* NULL for a model written in C */
+  struct arena *arena;
   const struct users_code *code;
   struct imports imports;
   untracked_regions *list_regions;
@@ -59,8 +70,14 @@ struct untracked {
   struct {
     struct chunk *at;
     uint32_t n, capacity;
-  } chunks, loaded; /* of the latest snapshot, and of the first */
-  size_t bytes;
+  } chunks, loaded;               /* of the latest snapshot, and of the first */
+  struct region named[MAX_NAMED]; /* the changed variables whose names were looked up */
+  uint32_t n_named;
+  char names[MAX_NAMED * (NAME_BYTES + 4)]; /* for ts_memory.variables */
+  struct result *results;                   /* [RESULTS], by the hash of the call; or NULL */
+  int64_t recording;                        /* what is left of RECORDED_BYTES */
+  pthread_t recorder;                       /* the only thread whose calls are recorded */
+  uint32_t n_fragments;
   int64_t *credit;          /* by fragment: bytes that may be compared after its calls */
   uint64_t unchecked_calls; /* calls since the last comparison */
   bool has_mark;
@@ -71,7 +88,7 @@ struct untracked {
 
 static void add_region(struct untracked *u, uintptr_t begin, uintptr_t end) {
   if (begin < end)
-    *ARENA_PUSH(u->model->arena, &u->regions) = (struct region){begin, end};
+    *ARENA_PUSH(u->arena, &u->regions) = (struct region){begin, end};
 }
 
 static void remove_region(struct untracked *u, uintptr_t begin, uintptr_t end) {
@@ -106,21 +123,30 @@ static void find_regions(struct untracked *u) {
   const struct environment *e = u->imports.environment;
   for (uint32_t i = 0; e != NULL && i < e->n; i++)
     note_region(u, e->at[i].text, e->at[i].bytes, 1);
-  u->list_regions(note_region, u);
+  if (u->list_regions != NULL)
+    u->list_regions(note_region, u);
+}
+
+static void forget_results(struct untracked *u) {
+  if (u->results != NULL)
+    budget_free(u->budget, BUDGET_OTHER, u->results, RESULTS * sizeof *u->results);
+  u->results = NULL;
 }
 
 /* Cuts the regions into chunks and saves their current contents as the initial ones. */
 void untracked_snapshot(struct untracked *u) {
-  struct arena *arena = u->model->arena;
+  struct arena *arena = u->arena;
   assert(!u->has_mark);
   find_regions(u);
   u->memory.has_changed = false;
-  u->memory.variable = NULL;
+  u->memory.variables = NULL;
+  u->n_named = 0;
+  forget_results(u);
   u->memory.position = (struct ts_position){0};
   memset(&u->chunks, 0, sizeof u->chunks);
-  u->bytes = 0;
+  u->memory.bytes = 0;
   u->unchecked_calls = 0;
-  for (uint32_t i = 0; i < u->model->embedded->fragments.n; i++)
+  for (uint32_t i = 0; i < u->n_fragments; i++)
     u->credit[i] = EAGER_BYTES;
   for (uint32_t i = 0; i < u->regions.n; i++) {
     const struct region r = u->regions.at[i];
@@ -130,21 +156,58 @@ void untracked_snapshot(struct untracked *u) {
       if (memcmp(c.at, zeros, c.bytes) != 0)
         c.initial = memcpy(arena_alloc(arena, c.bytes), c.at, c.bytes);
       *ARENA_PUSH(arena, &u->chunks) = c;
-      u->bytes += c.bytes;
+      u->memory.bytes += c.bytes;
     }
   }
-  u->memory.is_large = u->bytes >= LARGE_BYTES;
+  u->memory.is_large = u->memory.bytes >= LARGE_BYTES;
 }
 
 /* ---- detecting changes ---- */
 
-/* Only variables with external linkage in a shared object have a name at run time. */
-static const char *changed_variable(const struct untracked *u, const struct chunk *c) {
-  size_t i = 0;
-  Dl_info info;
-  while (c->at[i] == c->initial[i])
-    i++;
-  return u->code->cc.symbol != NULL && dladdr(c->at + i, &info) != 0 ? info.dli_sname : NULL;
+/* Compilers add a number or the function's name to that of a static local, after or before a
+ * dot. users.inc has variables that stand for the heap and for the generators. */
+static void list_name(struct untracked *u, char *symbol) {
+  char *dot = strrchr(symbol, '.');
+  for (; dot != NULL && isdigit((unsigned char)dot[1]); dot = strrchr(symbol, '.'))
+    *dot = '\0';
+  const char *meaning = strcmp(symbol, "cairn_blocks") == 0      ? "the heap"
+                        : strcmp(symbol, "cairn_generator") == 0 ? "the state of rand()"
+                                                                 : NULL;
+  const size_t n = u->memory.variables != NULL ? strlen(u->names) : 0;
+  snprintf(u->names + n, sizeof u->names - n, meaning != NULL ? "%s%s" : "%s'%s'",
+           n > 0 ? ", " : "",
+           meaning != NULL ? meaning
+           : dot != NULL   ? dot + 1
+                           : symbol);
+  u->memory.variables = u->names;
+}
+
+/* Adds the variable at this changed byte to the list, and returns its end. Without a name, the
+ * rest of the chunk counts as one variable. */
+static uintptr_t name_variable(struct untracked *u, const struct chunk *c, uintptr_t at) {
+  char symbol[NAME_BYTES];
+  uintptr_t begin = 0;
+  for (uint32_t i = 0; i < u->n_named; i++)
+    if (u->named[i].begin <= at && at < u->named[i].end)
+      return u->named[i].end;
+  const size_t bytes = u->code->cc.symbol == NULL ? 0
+                                                  : object_variable_at((const void *)at, &begin,
+                                                                       symbol, sizeof symbol);
+  if (bytes > 0)
+    list_name(u, symbol);
+  u->named[u->n_named] = bytes > 0 ? (struct region){begin, begin + bytes}
+                                   : (struct region){at, (uintptr_t)c->at + c->bytes};
+  return u->named[u->n_named++].end;
+}
+
+static void name_changes(struct untracked *u) {
+  for (const struct chunk *c = u->chunks.at; c < u->chunks.at + u->chunks.n; c++) {
+    const uintptr_t begin = (uintptr_t)c->at;
+    if (memcmp(c->at, c->initial, c->bytes) == 0)
+      continue;
+    for (size_t i = 0; i < c->bytes && u->n_named < MAX_NAMED;)
+      i = c->at[i] == c->initial[i] ? i + 1 : name_variable(u, c, begin + i) - begin;
+  }
 }
 
 /* Sets has_changed, for good, if a call has left the memory different from the snapshot. */
@@ -154,7 +217,7 @@ static void compare(struct untracked *u) {
     const struct chunk *c = &u->chunks.at[i];
     if (memcmp(c->at, c->initial, c->bytes) != 0) {
       u->memory.has_changed = true;
-      u->memory.variable = changed_variable(u, c);
+      name_changes(u);
     }
   }
   u->unchecked_calls = 0;
@@ -170,10 +233,30 @@ void untracked_after_call(struct untracked *u, uint32_t fragment) {
   u->credit[fragment] += BYTES_PER_CALL;
   if (u->credit[fragment] < 0)
     return;
-  u->credit[fragment] -= (int64_t)u->bytes;
+  u->credit[fragment] -= (int64_t)u->memory.bytes;
   compare(u);
-  if (u->memory.has_changed && is_only_suspect)
+  if (u->memory.has_changed && is_only_suspect && u->model != NULL)
     u->memory.position = ir_position(u->model->embedded->fragments.at[fragment]->span);
+}
+
+/* ---- comparing results ---- */
+
+bool untracked_wants_result(struct untracked *u, size_t length) {
+  if (!pthread_equal(u->recorder, pthread_self()) || u->recording <= 0)
+    return false;
+  u->recording -= (int64_t)length + BYTES_PER_CALL;
+  return true;
+}
+
+/* Without memory for the cache, only the errors on walks show a dependence. */
+void untracked_record(struct untracked *u, uint64_t call, uint64_t result) {
+  if (u->results == NULL && u->memory.has_changed)
+    u->results = budget_alloc(u->budget, BUDGET_OTHER, RESULTS * sizeof *u->results);
+  if (u->results == NULL)
+    return;
+  struct result *r = &u->results[call % RESULTS];
+  u->memory.decides_steps |= r->call == call && r->hash != result;
+  *r = (struct result){call, result};
 }
 
 /* ---- addresses ---- */
@@ -195,11 +278,13 @@ static bool may_be_address(const struct untracked *u, uintptr_t value) {
 }
 
 /* Nothing in a state is aligned. */
-void untracked_find_addresses(struct untracked *u, const uint8_t *bytes, size_t n) {
-  for (uintptr_t i = 0, value; i + sizeof value <= n && !u->memory.has_addresses; i++) {
+bool untracked_has_address(const struct untracked *u, const uint8_t *bytes, size_t n) {
+  for (uintptr_t i = 0, value; i + sizeof value <= n; i++) {
     memcpy(&value, bytes + i, sizeof value);
-    u->memory.has_addresses = may_be_address(u, value);
+    if (may_be_address(u, value))
+      return true;
   }
+  return false;
 }
 
 /* ---- restoring ---- */
@@ -270,6 +355,12 @@ static void take_back(struct untracked *u) {
 
 static void request(struct ts_memory *memory, enum ts_memory_request what) {
   struct untracked *u = (struct untracked *)(void *)memory;
+  if (what == TS_MEMORY_RECORD)
+    u->recording = RECORDED_BYTES;
+  if (what == TS_MEMORY_NAME)
+    name_changes(u);
+  if (what == TS_MEMORY_RECORD || what == TS_MEMORY_NAME)
+    return;
   const bool is_intercepted = u->journal != NULL && journal_intercept(u->journal, what);
   if (what == TS_MEMORY_END || (is_intercepted && what != TS_MEMORY_COMPARE))
     return;
@@ -278,9 +369,11 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
   if (u->is_at_mark && (what == TS_MEMORY_MARK || what == TS_MEMORY_REWIND))
     return;
   if (memory->is_large && what != TS_MEMORY_COMPARE)
-    clock_spend(u->bytes / BYTES_PER_NANOSECOND);
+    clock_spend(u->memory.bytes / BYTES_PER_NANOSECOND);
   if (u->imports.environment != NULL && (what == TS_MEMORY_BEGIN || what == TS_MEMORY_RESET))
     u->unchecked_calls++; /* other loads share it */
+  if (u->model == NULL)
+    u->unchecked_calls++;
   compare(u);
   if (what == TS_MEMORY_BEGIN || what == TS_MEMORY_RESET) {
     forget_mark(u);
@@ -298,21 +391,33 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
   }
 }
 
-struct untracked *untracked_open(const struct ir_model *model, const struct users_code *code,
-                                 const struct imports *imports, untracked_regions *regions,
-                                 struct journal *journal, struct budget *budget) {
-  struct untracked *u = ARENA_NEW(model->arena, struct untracked);
-  *u = (struct untracked){.memory.request = request,
-                          .model = model,
-                          .code = code,
-                          .imports = *imports,
-                          .list_regions = regions,
-                          .journal = journal,
-                          .budget = budget};
-  u->credit = ARENA_ARRAY(model->arena, model->embedded->fragments.n + (size_t)1, int64_t);
+static struct untracked *open_copy(struct untracked of) {
+  struct untracked *u = ARENA_NEW(of.arena, struct untracked);
+  *u = of;
+  u->memory.request = request;
+  u->recorder = pthread_self();
+  u->credit = ARENA_ARRAY(u->arena, u->n_fragments + (size_t)1, int64_t);
   untracked_snapshot(u);
   u->loaded = u->chunks;
   return u;
+}
+
+struct untracked *untracked_open(const struct ir_model *model, const struct users_code *code,
+                                 const struct imports *imports, untracked_regions *regions,
+                                 struct journal *journal, struct budget *budget) {
+  return open_copy((struct untracked){.model = model,
+                                      .arena = model->arena,
+                                      .code = code,
+                                      .imports = *imports,
+                                      .list_regions = regions,
+                                      .journal = journal,
+                                      .budget = budget,
+                                      .n_fragments = model->embedded->fragments.n});
+}
+
+struct untracked *untracked_open_statics(struct arena *arena, const struct users_code *code) {
+  return open_copy((struct untracked){
+      .arena = arena, .code = code, .budget = arena_budget(arena), .n_fragments = 1});
 }
 
 void untracked_reload(struct untracked *u) {
@@ -325,6 +430,7 @@ void untracked_reload(struct untracked *u) {
 void untracked_close(struct untracked *u) {
   if (u == NULL)
     return;
+  forget_results(u);
   forget_mark(u);
   for (uint32_t i = 0; i < u->chunks.n; i++) {
     struct chunk *c = &u->chunks.at[i];

@@ -21,6 +21,9 @@ typedef void untracked_regions(void (*report)(void *context, const void *at, siz
 struct untracked *untracked_open(const struct ir_model *, const struct users_code *,
                                  const struct imports *, untracked_regions *, struct journal *,
                                  struct budget *);
+/* The same for a model written in C. It counts as one fragment, and need not report its calls.
+ */
+struct untracked *untracked_open_statics(struct arena *, const struct users_code *);
 /* Replaces the initial contents by the current ones, and forgets that there was a change. */
 void untracked_snapshot(struct untracked *);
 /* Restores the contents that untracked_open() found. untracked_snapshot() must follow. */
@@ -29,8 +32,13 @@ void untracked_close(struct untracked *);
 
 /* Checks for a change after a fragment has run. */
 void untracked_after_call(struct untracked *, uint32_t fragment);
-/* Sets ts_memory.has_addresses if these bytes of a state may hold a pointer. */
-void untracked_find_addresses(struct untracked *, const uint8_t *bytes, size_t n);
+/* Whether the result of the next call, in a state of this length, is to be recorded. */
+bool untracked_wants_result(struct untracked *, size_t length);
+/* Call after untracked_after_call(), with hashes of the call and its state, and of its result.
+ * Sets ts_memory.decides_steps if the same call has had another result. */
+void untracked_record(struct untracked *, uint64_t call, uint64_t result);
+/* Whether these bytes of a state may hold a pointer. */
+bool untracked_has_address(const struct untracked *, const uint8_t *bytes, size_t n);
 
 struct ts_memory *untracked_interface(struct untracked *);
 

@@ -184,6 +184,7 @@ struct outcome {
   bool ends_are_errors;      /* a deadlock or invalid end state is an error */
   const char *external;      /* ts_external.name, or NULL */
   bool has_changed_c_memory; /* ts_memory.has_changed */
+  bool has_unmatched;        /* the model has "UnMatched" memory */
   bool is_partial;    /* a claim may have kept this search from some states of the system */
   bool counted_all;   /* --keep-going: the error count is meaningful */
   const char *digits; /* the number of states of a symbolic result, or NULL */
@@ -329,7 +330,7 @@ void outcome_write_not_covered(const struct outcome *, struct json *);
 void outcome_write_json(const struct outcome *, FILE *);
 
 static inline bool outcome_has_c_outside_state(const struct outcome *run) {
-  return run->has_changed_c_memory || run->external != NULL;
+  return run->has_changed_c_memory || run->has_unmatched || run->external != NULL;
 }
 
 #endif

@@ -16,6 +16,8 @@ enum ts_memory_request {
   TS_MEMORY_REWIND,    /* restore the marked contents, if any, to fire an event a second time */
   TS_MEMORY_RETRACE,   /* mark, in a search that follows a path again until it rewinds */
   TS_MEMORY_COMPARE,   /* update `has_changed` */
+  TS_MEMORY_RECORD,    /* compare the results of the next calls, for `decides_steps` */
+  TS_MEMORY_NAME,      /* add the variables that differ from the start to `variables` */
   TS_MEMORY_SET_ASIDE, /* save the contents of a search that pauses for another, and reset */
   TS_MEMORY_TAKE_BACK  /* restore those */
 };
@@ -51,15 +53,21 @@ struct ts_external {
 
 struct ts_memory {
   void (*request)(struct ts_memory *, enum ts_memory_request);
-  bool has_changed;                   /* at some time since the model was loaded */
-  bool is_aside;                      /* TS_MEMORY_SET_ASIDE has had the memory for its copy */
-  bool is_large;                      /* a request takes far longer than an ordinary event */
-  bool seeks_addresses;               /* the caller wants `has_addresses` kept up to date */
-  bool has_addresses;                 /* some state may hold a pointer */
-  bool has_libraries;                 /* it includes the variables of shared libraries */
-  struct ts_external *external;       /* NULL: the model has no external state */
-  const char *variable;               /* the first one seen to change; NULL: unknown */
-  struct ts_position position;        /* of the code that changed it; file NULL: unknown */
+  bool has_changed;             /* at some time since the model was loaded */
+  bool is_aside;                /* TS_MEMORY_SET_ASIDE has had the memory for its copy */
+  bool is_large;                /* a request takes far longer than an ordinary event */
+  bool seeks_addresses;         /* the caller wants `has_addresses` kept up to date */
+  bool has_addresses;           /* some state may hold a pointer */
+  bool has_libraries;           /* it includes the variables of shared libraries */
+  struct ts_external *external; /* NULL: the model has no external state */
+  bool has_heap;                /* the code allocates blocks, which a rewind does not restore */
+  bool refuses_statements; /* set by the caller: each c_code is a model error, and does not run
+                            */
+  bool decides_steps;      /* as two results of one call in one state, or a walk, have shown */
+  uint32_t rigour;         /* of the test that it has passed (check/dependence.h), or 0 */
+  size_t bytes;
+  const char *variables;       /* some that have changed, as a list in words; NULL: unknown */
+  struct ts_position position; /* of the code that changed it; file NULL: unknown */
   struct ts_trail_requests *requests; /* NULL: the code makes none */
 };
 
@@ -88,6 +96,18 @@ static inline bool ts_memory_is_large(const struct ts *ts) {
 static inline bool ts_memory_has_changed(const struct ts *ts) {
   ts_memory_request(ts, TS_MEMORY_COMPARE);
   return ts->memory != NULL && ts->memory->has_changed;
+}
+
+/* The memory whose changes are detected, even if it cannot be reset; or NULL. */
+static inline struct ts_memory *ts_watched_memory(const struct ts *ts) {
+  return ts->memory != NULL ? ts->memory : ts->statics;
+}
+
+static inline bool ts_watched_has_changed(const struct ts *ts) {
+  struct ts_memory *memory = ts_watched_memory(ts);
+  if (memory != NULL)
+    memory->request(memory, TS_MEMORY_COMPARE);
+  return memory != NULL && memory->has_changed;
 }
 
 #endif

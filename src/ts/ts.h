@@ -405,6 +405,7 @@ struct ts {
    * reset before each search. */
   struct ts *stateful;
   struct ts_memory *memory;         /* ts/memory.h; NULL: the model has none */
+  struct ts_memory *statics;        /* of a model in C, which are never reset; or NULL */
   const struct ts_stepper *stepper; /* ts/stepper.h; NULL in a decorator or a model in C */
   /* The code keeps data between calls, so only one thread may use it. Otherwise any number of
    * threads may call it at once, each with its own batch. */

@@ -77,7 +77,8 @@ static bool read_at(int fd, void *to, size_t bytes, uint64_t offset) {
 
 /* Looks for the variable at this offset in one table of symbols. */
 static bool find_variable(int fd, const ElfW(Shdr) * table, uintptr_t offset, ElfW(Sym) * out) {
-  for (size_t at = 0; at < table->sh_size && read_at(fd, out, sizeof *out, table->sh_offset + at);
+  for (size_t at = 0;
+       at < table->sh_size && read_at(fd, out, sizeof *out, table->sh_offset + at);
        at += sizeof *out)
     if (ELF64_ST_TYPE(out->st_info) == STT_OBJECT && offset - out->st_value < out->st_size)
       return true;

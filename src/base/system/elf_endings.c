@@ -110,15 +110,31 @@ static const struct {
   const char *name;
   const void *by;
 } substitutes[] = {
-#define BY(name, function) {name, (const void *)(function)}
-    BY("exit", on_exit_status), BY("_exit", on_exit_now), BY("_Exit", on_exit_now),
-    BY("quick_exit", on_exit_now), BY("daemon", on_daemon), BY("execv", on_execv),
-    BY("execvp", on_execvp), BY("execve", on_execve), BY("execvpe", on_execvpe),
-    BY("fexecve", on_fexecve), BY("execveat", on_execveat), BY("execl", on_execl),
-    BY("execlp", on_execlp), BY("execle", on_execle), BY("err", on_err), BY("verr", on_verr),
-    BY("errx", on_errx), BY("verrx", on_verrx), BY("error", on_error),
-    BY("pthread_exit", on_pthread_exit), BY("thrd_exit", on_pthread_exit),
-    BY("syscall", on_syscall), BY("vfork", fork)};
+#define BY(name, function)                                                                     \
+  { name, (const void *)(function) }
+    BY("exit", on_exit_status),
+    BY("_exit", on_exit_now),
+    BY("_Exit", on_exit_now),
+    BY("quick_exit", on_exit_now),
+    BY("daemon", on_daemon),
+    BY("execv", on_execv),
+    BY("execvp", on_execvp),
+    BY("execve", on_execve),
+    BY("execvpe", on_execvpe),
+    BY("fexecve", on_fexecve),
+    BY("execveat", on_execveat),
+    BY("execl", on_execl),
+    BY("execlp", on_execlp),
+    BY("execle", on_execle),
+    BY("err", on_err),
+    BY("verr", on_verr),
+    BY("errx", on_errx),
+    BY("verrx", on_verrx),
+    BY("error", on_error),
+    BY("pthread_exit", on_pthread_exit),
+    BY("thrd_exit", on_pthread_exit),
+    BY("syscall", on_syscall),
+    BY("vfork", fork)};
 enum { SUBSTITUTES = sizeof substitutes / sizeof *substitutes };
 
 const void *object_substitute(const char *name) {

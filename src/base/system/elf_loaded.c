@@ -7,6 +7,7 @@
 
 #include <dlfcn.h>
 #include <link.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
@@ -130,6 +131,15 @@ static bool is_in_group(const struct group *g, uintptr_t address) {
   return false;
 }
 
+/* The definition that a program of these objects would use, or its default (object.h). */
+static uintptr_t nearest_definition(const struct listing *l, const char *name) {
+  char other[64];
+  const uintptr_t address = (uintptr_t)dlsym(l->handle, name);
+  snprintf(other, sizeof other, "cairn_default_%s", name);
+  const void *fallback = is_in_group(&l->group, address) ? NULL : dlsym(l->handle, other);
+  return fallback != NULL ? (uintptr_t)fallback : address;
+}
+
 static void visit_table(struct listing *l, const struct object *o, long table, long size,
                         bool has_addends) {
   const elf_symbol *symbols = table_of(o, DT_SYMTAB);
@@ -205,7 +215,7 @@ static void bind_reference(struct listing *l, const struct object *o, const elf_
     return;
   memcpy(&bound, (const void *)at, sizeof bound);
   bound -= addend;
-  const uintptr_t nearest = (uintptr_t)dlsym(l->handle, name);
+  const uintptr_t nearest = nearest_definition(l, name);
   const uintptr_t global = (uintptr_t)dlsym(RTLD_DEFAULT, name);
   const uintptr_t substitute = (uintptr_t)object_substitute(name);
   const bool is_own = is_in_group(&l->group, nearest);
@@ -229,12 +239,12 @@ bool object_bind(void *handle) {
 
 static void report_import(struct listing *l, const struct object *o, const elf_relocation *r,
                           const elf_symbol *symbol, const char *name) {
-  const void *address = dlsym(l->handle, name);
+  uintptr_t address = nearest_definition(l, name);
   (void)o, (void)r;
-  if (address == NULL)
-    address = dlsym(RTLD_DEFAULT, name);
-  if (!is_in_group(&l->group, (uintptr_t)address) &&
-      (address != NULL || ELF64_ST_BIND(symbol->st_info) != STB_WEAK))
+  if (address == 0)
+    address = (uintptr_t)dlsym(RTLD_DEFAULT, name);
+  if (!is_in_group(&l->group, address) &&
+      (address != 0 || ELF64_ST_BIND(symbol->st_info) != STB_WEAK))
     l->report(l->context, name);
 }
 

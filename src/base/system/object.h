@@ -20,9 +20,10 @@ const char *object_link_flag(bool is_user_code);
 void *object_open_library(const char *name, const char *version, int mode);
 
 /* User code is bound as in a program of its own: its definitions and those of its libraries
- * precede all others. Its calls that would end the process go to guard_end_process().
- * The flag for dlopen() does the first for constructors, where the system can. object_bind()
- * must follow, and returns false if the system refuses it. */
+ * precede all others. If they lack NAME but have cairn_default_NAME, that is used. Calls that
+ * would end the process go to guard_end_process(). The flag for dlopen() gives constructors
+ * their own definitions, where the system can. object_bind() must follow, and does the rest. It
+ * returns false if the system refuses that. */
 int object_own_names_flag(void);
 bool object_bind(void *handle);
 /* The function that replaces the C library's of this name, or NULL. */

@@ -86,8 +86,6 @@ bool spin_take_linked(struct spin *s) {
     const unsigned long long address = base + strtoull(equals + 1, &at, 10);
     if (base == 0 && !do_without(name, is_dynamic))
       return false;
-    if (base != 0 && dlsym(RTLD_DEFAULT, name) != NULL) /* see native/compile/users.inc */
-      spin_add(s, &s->linked, "--link=-Dcairn_linked_%s", name);
     option = arena_printf(
         s->arena, "%s,--wrap=%s,--defsym=__wrap_%s=%#llx,--export-dynamic-symbol=__wrap_%s",
         option == NULL ? "--link=-Wl" : option, name, name, address, name);

@@ -14,6 +14,7 @@
 #include "base/guard.h"
 #include "base/sink.h"
 #include "search/frontier/frontier.h"
+#include "ts/check/dependence.h"
 #include "ts/describe/profile.h"
 #include "ts/memory.h"
 #include "ts/product/invariant.h"
@@ -72,6 +73,9 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->outcome.system = l->ts->shape;
   attempt_clear_result(a);
   set_options(a);
+  struct ts_memory *memory = ts_watched_memory(l->ts);
+  if (memory != NULL && memory->external == NULL && !a->plan->o->is_for_spin)
+    memory->request(memory, TS_MEMORY_RECORD);
   a->search.hiding = a->search.keep_going ? judge_hiding_faults(l, a->outcome.shape) : NULL;
   a->numbered.plan = a->plan;
   a->numbered.loaded = l;
@@ -348,6 +352,30 @@ static bool unreduce(struct attempt *a) {
   return is_stopped || a->is_spurious;
 }
 
+/* Why C memory outside the state leaves a complete search without a proof, or NULL. */
+static const char *test_dependence(const struct attempt *a) {
+  const struct loaded *l = a->variant->loaded;
+  const bool covers = !a->outcome.is_partial && !a->is_restricted;
+  const struct dependence_task task = {
+      .ts = l->ts,
+      .is_error_free = covers && !a->search.ignores_assertions,
+      .is_deadlock_free = covers && a->system.product == NULL && a->search.deadlock_is_error,
+      .mutes = !a->plan->mode.shares_streams};
+  const enum dependence found = dependence_test(&task, l->budget);
+  if (found != DEPENDENCE_FOUND)
+    return found == DEPENDENCE_UNSEEN ? NULL : LOADED_NO_MEMORY;
+  const struct ts_memory *memory = ts_watched_memory(l->ts);
+  const char *which = memory->variables;
+  if (which == NULL && memory->position.file != NULL)
+    which = arena_printf(l->arena, "changed at %s:%u", memory->position.file,
+                         memory->position.line);
+  return arena_printf(
+      l->arena,
+      "no error was found, but steps depend on C memory outside the state (%s): "
+      "add it to the state%s",
+      which != NULL ? which : "a static variable", l->model != NULL ? " with c_track" : "");
+}
+
 /* outcome->reason says why the result does not prove what it seems to, and is NULL if it does.
  */
 bool attempt_judge(struct attempt *a) {
@@ -357,7 +385,8 @@ bool attempt_judge(struct attempt *a) {
   outcome->result = &a->result;
   outcome->search = &a->search;
   outcome->external = ts_external(l->ts) == NULL ? NULL : ts_external(l->ts)->name;
-  outcome->has_changed_c_memory = ts_memory_has_changed(l->ts);
+  outcome->has_changed_c_memory = ts_watched_has_changed(l->ts);
+  outcome->has_unmatched = l->ts->stateful != NULL;
   a->search.fairness = plan->search.fairness; /* what holds on all runs holds on fair ones */
   if (l->model != NULL) {
     outcome->excluded = ir_excludes(l->model, REDUCE_MERGE) ? REDUCE_MERGE : 0;
@@ -378,6 +407,8 @@ bool attempt_judge(struct attempt *a) {
   a->search.reduce.check = NULL;
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL && !is_for_goal(a))
     outcome->reason = plan_omission(plan);
+  if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL && !plan->o->is_for_spin)
+    outcome->reason = test_dependence(a);
   observers_report(&a->observers, a->task, l, outcome);
   if (outcome->reason == NULL && a->result.error.kind >= SEARCH_UNBOUNDED)
     outcome->reason = flaws_replay(l, &a->result);

@@ -100,7 +100,7 @@ static void add_untracked(const struct variants *variants, struct diag *diag) {
   const struct loaded *l = variants->first.loaded;
   const struct ts_memory *memory = changed->loaded->ts->memory;
   const char *name =
-      memory->variable == NULL ? "" : arena_printf(l->arena, " ('%s')", memory->variable);
+      memory->variables == NULL ? "" : arena_printf(l->arena, " (%s)", memory->variables);
   const char *text =
       arena_printf(l->arena,
                    "C memory outside the state changes during the search%s; if a later step "

@@ -88,7 +88,8 @@ bool load_object(const struct text *object, const struct unit *unit, struct budg
     reason_limit(why, "the memory budget has no room for the compiled model");
     return false;
   }
-  out->handle = load_library(object, unit->is_user_code ? LOAD_USER_CODE : LOAD_GENERATED, &out->fd);
+  out->handle =
+      load_library(object, unit->is_user_code ? LOAD_USER_CODE : LOAD_GENERATED, &out->fd);
   if (out->handle == NULL) {
     const char *message = dlerror();
     text_printf(&why->text, "the compiled model cannot be loaded: %.200s",

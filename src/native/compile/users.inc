@@ -212,29 +212,24 @@ static void cairn_srand(unsigned seed) {
   cairn_srandom(seed);
 }
 
-/* A file that was compiled with pan.c may have its own (cli/spin/linked.c). */
-#ifndef cairn_linked_rand
+/* Linked files may have their own. Otherwise object_bind() gives them and the text these. */
+#ifdef CAIRN_LINKS
+int cairn_default_rand(void) { return cairn_rand(); }
+void cairn_default_srand(unsigned seed) { cairn_srand(seed); }
+long cairn_default_random(void) { return cairn_random(); }
+void cairn_default_srandom(unsigned seed) { cairn_srandom(seed); }
+void cairn_default_srand48(long seed) { cairn_srand48(seed); }
+double cairn_default_drand48(void) { return cairn_drand48(); }
+long cairn_default_lrand48(void) { return cairn_lrand48(); }
+long cairn_default_mrand48(void) { return cairn_mrand48(); }
+#else
 #define rand cairn_rand
-#endif
-#ifndef cairn_linked_srand
 #define srand cairn_srand
-#endif
-#ifndef cairn_linked_random
 #define random cairn_random
-#endif
-#ifndef cairn_linked_srandom
 #define srandom cairn_srandom
-#endif
-#ifndef cairn_linked_srand48
 #define srand48 cairn_srand48
-#endif
-#ifndef cairn_linked_drand48
 #define drand48 cairn_drand48
-#endif
-#ifndef cairn_linked_lrand48
 #define lrand48 cairn_lrand48
-#endif
-#ifndef cairn_linked_mrand48
 #define mrand48 cairn_mrand48
 #endif
 #endif

@@ -578,6 +578,8 @@ void outcome_print_sentence(const struct outcome *run, FILE *out) {
     fputs(audit_summary_caveat(&run->audit), out);
     if (outcome_has_c_outside_state(run))
       fputs("; assuming that the state determines what its C code does", out);
+    if (run->has_unmatched)
+      fputs(", whatever its \"UnMatched\" memory holds", out);
   }
   print_memory_model(run, out);
 }

@@ -1,0 +1,116 @@
+#!/usr/bin/env python3
+"""A search is no proof if steps depend on C memory outside the state. Memory that decides nothing keeps the proof."""
+
+import sys
+
+from foreign import model
+from fresh_c import ASSUMPTION, library
+from harness import large, main
+
+TILLS = "c_decl { %s }\nactive [2] proctype till() { do :: c_code { %s; }; assert(c_expr { %s }) od }\n"
+
+
+def depends(t, name, *words, text=None):
+    if text is not None:
+        t.file("m.pml", text)
+        words = ("m.pml", "--allow-c", *words)
+    said = t.run("check", "-q", *words, status=3).stdout
+    assert "steps depend on C memory outside the state" in said and name in said, (text, said)
+
+
+def holds(t, text, *words):
+    t.file("m.pml", text)
+    done = t.run("check", "m.pml", "--allow-c", *words)
+    assert ASSUMPTION in done.stdout, (text, done.stdout)
+    return done
+
+
+def check_a_forgotten_counter_is_no_proof(t):
+    t.need("cc")
+    for limit in 5, 100, 1000, 10000:
+        depends(t, "('sold')", text=TILLS % ("static int sold;", "sold++", f"sold < {limit}"))
+    depends(t, "changed at m.pml:2", "m.pml", "--allow-c", "--compiler", "tcc")
+    assert "errors: 0" in t.run("spin", "-run", "m.pml").stdout
+
+
+def check_a_counter_for_statistics_keeps_its_proof(t):
+    """The walks print nothing."""
+    said = holds(t, TILLS % ("static int calls;", "calls++; fputc('@', stderr); putc('@', stdout)", "1"))
+    assert 0 < said.stdout.count("@") < 20, said.stdout
+
+
+@large
+def check_the_variable_is_named_wherever_it_is(t):
+    t.need("cc")
+    counter = "int sold(int n) { static int total; return total += n; }"
+    depends(t, "('total')", text=TILLS % (counter, "sold(1)", "sold(0) < 50"))
+    text = TILLS % ("int sold(int);", "sold(1)", "sold(0) < 50")
+    depends(t, "('total')", *library(t, counter), text=text)
+    depends(t, "('total')", "--link", "part.c", text=text)
+    depends(t, "'sold'", text=TILLS % ("int calls, sold;", "if (++calls > 20) sold++", "sold < 50"))
+    depends(t, "rand()", text=TILLS % ("", "", "rand() % 500 != 0"))
+
+
+@large
+def check_each_kind_of_dependence(t):
+    t.need("cc")
+    for body in (
+            "init { do :: c_code { n++; } :: c_code { n--; } :: assert(c_expr { n < 1000 }) od }",
+            "init { do :: atomic { skip; if :: skip; c_code { n++; } :: skip; c_code { n--; } fi };"
+            " assert(c_expr { n < 500 }) od }",
+            "active proctype Down() { do :: atomic { c_code { n--; }; skip } od }\n"
+            "init { do :: atomic { c_code { n++; }; assert(c_expr { n < 500 }) } od }",
+            "active proctype Down() { do :: d_step { c_code { n--; }; skip } od }\n"
+            "init { do :: d_step { c_code { n++; }; assert(c_expr { n < 500 }) } od }",
+            "init { do :: c_expr { n < 100 } -> c_code { n++; } od }",
+            "init { do :: c_code { n++; } od }\nltl small { [] c_expr { n < 100 } }",
+            "init { do :: c_code { n++; } od }\nnever { do :: c_expr { n == 100 } -> break :: else od }",
+            # No state is reached with two values, and the search sees 1 where a run has 0.
+            "byte a; init { if :: c_code { n = 1; }; a = 1 :: a = 2; skip fi; end: c_expr { n } -> a = 3 }\n"
+            "ltl done { <> (a == 3) }",
+            "init { do :: c_code { n++; if (n == 300) abort(); } od }"):
+        depends(t, "('n')", text="c_decl { int n; }\n" + body)
+
+
+@large
+def check_memory_that_the_state_determines_keeps_its_proof(t):
+    t.environment["ASAN_OPTIONS"] = "detect_leaks=0"  # a reset loses blocks
+    for text in (
+            "c_decl { int table[4]; }\nbyte i; proctype P() { do :: i = (i + 1) % 4; assert(c_expr { table[now.i] }) od }\n"
+            "init { c_code { for (int k = 0; k < 4; k++) table[k] = 1; }; run P(); run P() }",
+            "c_decl { int x; }\nbyte i; init { do :: i < 5 -> i++; c_code { x++; }; assert(c_expr { x == now.i })"
+            " :: else -> break od }",
+            "c_decl { int *p; }\ninit { do :: c_code { p = malloc(4); *p = 1; }; assert(c_expr { *p });"
+            " c_code { free(p); } od }",
+            "c_decl { int *p; }\ninit { do :: c_code { p = calloc(1, 4); }; d_step { c_code { ++*p; }; skip };"
+            " assert(c_expr { *p == 1 }); atomic { c_code { free(p); }; if :: skip :: skip fi } od }",
+            "c_decl { char big[300000]; }\n"
+            "init { atomic { c_code { big[7]++; }; if :: skip :: skip fi }; assert(c_expr { big[7] == 1 }) }",
+            'c_state "int *p" "Global"\ninit { c_code { now.p = calloc(1, 4); }; assert(c_expr { *now.p == 0 }) }',
+            "c_decl { int n; }\ninit { atomic { c_code { n++; }; if :: skip :: skip fi }; assert(c_expr { n == 1 }) }"):
+        holds(t, text)
+
+
+def check_a_model_in_c(t):
+    t.need("cc")
+    step = "s.x = (s.x + 1) %% 3; if (++calls != %d) cairn_next(out, 0, &s);"
+    for promise in "", " | CAIRN_THREAD_SAFE":
+        for at in 1000, 0:
+            text = model(step % at, before="static volatile unsigned calls;")
+            t.file("m.c", text.replace("CAIRN_MODEL_ABI", "CAIRN_MODEL_ABI" + promise))
+            if at > 0:
+                depends(t, "('calls')", "m.c")
+            else:
+                assert ASSUMPTION in t.run("check", "m.c").stdout
+    t.file("m.c", model())
+    assert "assuming" not in t.run("check", "m.c").stdout
+
+
+def check_a_proof_with_unmatched_memory_says_so(t):
+    text = TILLS % ("int sold;", "sold++", "sold < 5") + 'c_track "&sold" "sizeof sold" "UnMatched"'
+    assert '"UnMatched" memory' in holds(t, text).stdout
+    assert t.check("m.pml", "--allow-c")["c_outside_state"]
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
