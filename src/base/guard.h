@@ -3,7 +3,8 @@
  * A signal raised by the code (an invalid access, a division by zero, abort(), a stack
  * overflow) ends the call, not the program. Its changes to memory are not rolled back, so give
  * it only scratch memory. A call that lasts more than a second is ended if a stop is requested.
- * Several threads may make such calls at once.
+ * Several threads may make such calls at once. Nor can the code end the process unnoticed:
+ * see guard_end_process().
  */
 #ifndef CAIRN_BASE_GUARD_H
 #define CAIRN_BASE_GUARD_H

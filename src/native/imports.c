@@ -33,7 +33,7 @@ static const char stateless[] =
     "strcmp strcpy strcspn strerror strlen strncasecmp strncat strncmp strncpy strnlen strpbrk "
     "strrchr strsep strspn strstr strtod strtof strtok_r strtol strtold strtoll strtoul "
     "strtoull time times tolower toupper usleep vfprintf vprintf vsnprintf vsprintf vsscanf "
-    "write setbuf setvbuf ";
+    "write setbuf setvbuf err errx error verr verrx warn warnx ";
 /* Likewise, also with the suffix f or l. */
 static const char mathematical[] =
     " acos acosh asin asinh atan atan2 atanh cbrt ceil copysign cos cosh erf erfc exp exp10 "
