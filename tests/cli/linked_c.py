@@ -66,7 +66,8 @@ def check_linked_code_shares_the_generator_of_the_text(t):
     t.need("cc")
     t.file("m.pml", "c_decl { int draw(void); }\nint a, b;\n"
            "init { c_code { srand(1); rand(); now.a = rand(); srand(1); draw(); now.b = rand(); }; assert(a == b) }")
-    t.run("check", "m.pml", "--allow-c", "--link", t.file("part.c", "int rand(void); int draw(void) { return rand(); }"))
+    t.file("part.c", "int rand(void); int draw(void) { return rand(); }")
+    t.run("check", "m.pml", "--allow-c", "--link", "part.c")
 
 
 def check_a_compiled_model_keeps_its_names_and_cannot_exit(t):
@@ -126,7 +127,8 @@ def check_a_file_compiled_with_pan_cannot_exit(t):
 def check_an_ending_outside_a_step_is_no_pass(t):
     t.file("m.pml", THIRD_CALL)
     start = HEADERS + "int calls; void work(void) {}\n__attribute__((constructor)) static void f(void) { %s; }"
-    for ending in ["exit(0)", "quick_exit(0)", 'errx(0, "a")', "pthread_exit(0)"] + ["_exit(0)"] * (not t.is_sanitized()):
+    endings = ["exit(0)", "quick_exit(0)", 'errx(0, "a")', "pthread_exit(0)"]
+    for ending in endings + ([] if t.is_sanitized() else ["_exit(0)"]):
         assert NO_VERDICT in t.run("check", "m.pml", "--allow-c", *library(t, start % ending), status=3).stderr, ending
     t.environment["WAY"] = "0"
     for text in (ending_in_third_call('error_at_line(256, 0, "a", 1, "b")'),

@@ -76,7 +76,8 @@ def check_each_kind_of_dependence(t):
 def check_memory_that_the_state_determines_keeps_its_proof(t):
     t.environment["ASAN_OPTIONS"] = "detect_leaks=0"  # a reset loses blocks
     for text in (
-            "c_decl { int table[4]; }\nbyte i; proctype P() { do :: i = (i + 1) % 4; assert(c_expr { table[now.i] }) od }\n"
+            "c_decl { int table[4]; }\nbyte i;\n"
+            "proctype P() { do :: i = (i + 1) % 4; assert(c_expr { table[now.i] }) od }\n"
             "init { c_code { for (int k = 0; k < 4; k++) table[k] = 1; }; run P(); run P() }",
             "c_decl { int x; }\nbyte i; init { do :: i < 5 -> i++; c_code { x++; }; assert(c_expr { x == now.i })"
             " :: else -> break od }",
