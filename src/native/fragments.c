@@ -108,8 +108,11 @@ static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_
   const enum guard_crash crash = guard_call(call_fragment, &c);
   if (p->untracked != NULL)
     untracked_after_call(p->untracked, fragment);
-  if (is_recorded && crash != GUARD_STOPPED)
+  if (is_recorded && crash != GUARD_STOPPED) {
     untracked_record(p->untracked, key, hash_result(p, &c, crash));
+    untracked_interface(p->untracked)->n_statements +=
+        !p->model->embedded->fragments.at[fragment]->is_expression;
+  }
   if (p->untracked != NULL && untracked_interface(p->untracked)->seeks_addresses)
     find_addresses(p, row, live);
   if (crash == GUARD_ABORT)

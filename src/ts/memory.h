@@ -64,6 +64,7 @@ struct ts_memory {
   bool refuses_statements; /* set by the caller: each c_code is a model error, and does not run
                             */
   bool decides_steps;      /* as two results of one call in one state, or a walk, have shown */
+  uint64_t n_statements;   /* the recorded calls of c_code */
   uint32_t rigour;         /* of the test that it has passed (check/dependence.h), or 0 */
   size_t bytes;
   const char *variables;       /* some that have changed, as a list in words; NULL: unknown */

@@ -65,11 +65,13 @@ def check_each_kind_of_dependence(t):
             "init { do :: c_expr { n < 100 } -> c_code { n++; } od }",
             "init { do :: c_code { n++; } od }\nltl small { [] c_expr { n < 100 } }",
             "init { do :: c_code { n++; } od }\nnever { do :: c_expr { n == 100 } -> break :: else od }",
-            # No state is reached with two values, and the search sees 1 where a run has 0.
-            "byte a; init { if :: c_code { n = 1; }; a = 1 :: a = 2; skip fi; end: c_expr { n } -> a = 3 }\n"
-            "ltl done { <> (a == 3) }",
+            "byte a, b; active [4] proctype Noise() { do :: a = (a + 1) % 50 :: b = (b + 1) % 50 :: skip od }\n"
+            "init { do :: c_code { n++; }; if :: c_expr { n == 3000 } -> assert(false) :: else fi od }",
             "init { do :: c_code { n++; if (n == 300) abort(); } od }"):
         depends(t, "('n')", text="c_decl { int n; }\n" + body)
+    # No state is reached with two values, and the search sees 1 where a run has 0.
+    depends(t, "('n')", "--claim", "done", text="c_decl { int n; }\nbyte a;\nltl done { <> (a == 3) }\n"
+            "init { if :: c_code { n = 1; }; a = 1 :: a = 2; skip fi; c_expr { n } -> a = 3 }")
 
 
 @large

@@ -2,6 +2,7 @@
  *
  * Short walks try many orders of the first steps, and long ones reach high counts. Most walks
  * favour some actions throughout, since a counter that goes up and down at random stays low.
+ * Every other long walk takes its favourites from an earlier one that ran much C code.
  */
 #include "ts/check/dependence.h"
 
@@ -19,16 +20,19 @@
 #include <string.h>
 #include <unistd.h>
 
-/* Work counts calls of successors(). Only slow or leaking C code meets the last two limits. */
+/* Work counts calls of successors(). Only slow, sleeping or leaking C code meets the limits on
+ * time and growth. */
+static const double MAX_CPU_SECONDS = 2, MAX_REAL_SECONDS = 10;
 enum {
-  WORK_PER_LENGTH = 1 << 17,
+  WORK_PER_LENGTH = 1 << 18,
   WORK_PER_WALK = 64,
   BYTES_PER_WORK = 4096, /* of the memory, which each step marks and rewinds */
   MAX_STEPS = 256,       /* of an atomic sequence whose path is fired alone */
-  MAX_SECONDS = 2,
+  BUSY_WALKS = 8,
+  TRIAL_LENGTH = 128,   /* of the walks whose C statements are counted */
   MAX_GROWTH = 64 << 20 /* of the process: a reset loses the heap blocks of a walk */
 };
-static const uint32_t walk_lengths[] = {16, 256, 2048, 8192, UINT32_MAX};
+static const uint32_t walk_lengths[] = {16, TRIAL_LENGTH, 2048, 8192, UINT32_MAX, UINT32_MAX};
 
 struct walker {
   const struct dependence_task *task;
@@ -43,15 +47,20 @@ struct walker {
   uint64_t random;
   uint64_t favourites,
       bias; /* of this walk: the seed of the actions' ranks, and their weight */
+  uint64_t busy[BUSY_WALKS]; /* the favourites of the latest walks that ran much C code */
+  uint32_t n_busy;
+  double most_busy; /* C statements for each step */
   uint64_t work;
-  double deadline;
+  double began, began_cpu;
   bool has_fired; /* `edge` is valid */
   bool is_stopped;
 };
 
 static bool must_stop(void *walker) {
   const struct walker *w = walker;
-  return clock_stop_requested() || clock_real() > w->deadline;
+  const double seconds = clock_real() - w->began; /* far cheaper to read than the CPU time */
+  return clock_stop_requested() || seconds > MAX_REAL_SECONDS ||
+         (seconds > MAX_CPU_SECONDS && clock_thread_cpu() - w->began_cpu > MAX_CPU_SECONDS);
 }
 
 static int32_t tick(void *walker) {
@@ -193,31 +202,51 @@ static bool step(struct walker *w) {
 
 /* ---- walks ---- */
 
-static void walk(struct walker *w, uint32_t max_length, uint64_t max_work) {
+static void choose_favourites(struct walker *w, bool is_busy, bool is_uniform) {
   static const uint64_t biases[] = {0, 1, 4, 1024};
   w->favourites = bits_next_random(&w->random);
-  w->bias = max_length == UINT32_MAX ? 0 : biases[w->favourites >> 62];
+  if (is_busy && w->n_busy > 0)
+    w->favourites = w->busy[w->favourites % bits_min32(w->n_busy, BUSY_WALKS)];
+  w->bias = is_uniform ? 0 : biases[w->favourites >> 62];
+}
+
+static void note_busy(struct walker *w, double statements_per_step) {
+  if (w->bias == 0 || statements_per_step <= 0.75 * w->most_busy)
+    return;
+  if (0.75 * statements_per_step > w->most_busy)
+    w->n_busy = 0;
+  w->most_busy = statements_per_step > w->most_busy ? statements_per_step : w->most_busy;
+  w->busy[w->n_busy++ % BUSY_WALKS] = w->favourites;
+}
+
+static void walk(struct walker *w, uint32_t max_length, uint64_t max_work) {
+  const uint64_t before = w->memory->n_statements;
+  uint32_t n = 0;
   w->work += WORK_PER_WALK;
   ts_memory_request(w->ts, TS_MEMORY_RESET);
   w->memory->request(w->memory, TS_MEMORY_RECORD);
   memset(w->state, 0, ts_stride(w->ts->shape));
   w->length = ts_code(w->ts)->initial(
       w->ts, (uint32_t)(w->favourites >> 16) % w->ts->shape->n_initial, w->state);
-  for (uint32_t n = 0; n < max_length && w->work < max_work && !is_over(w) && step(w); n++)
-    continue;
+  while (n < max_length && w->work < max_work && !is_over(w) && step(w))
+    n++;
+  if (n == TRIAL_LENGTH)
+    note_busy(w, (double)(w->memory->n_statements - before) / n);
   w->memory->request(w->memory, TS_MEMORY_NAME);
 }
 
 static void walk_all(struct walker *w) {
   const uint64_t max_memory = machine_own_memory() + MAX_GROWTH;
-  uint32_t n_walks = 0;
-  for (size_t i = 0; i < sizeof walk_lengths / sizeof *walk_lengths; i++)
-    for (const uint64_t end = w->work + WORK_PER_LENGTH; w->work < end && !is_over(w);) {
+  const size_t n_lengths = sizeof walk_lengths / sizeof *walk_lengths;
+  for (size_t i = 0; i < n_lengths; i++) {
+    const uint64_t end = w->work + WORK_PER_LENGTH;
+    for (uint32_t n = 1; w->work < end && !is_over(w); n++) {
+      choose_favourites(w, walk_lengths[i] > TRIAL_LENGTH && n % 2 == 1, i + 1 == n_lengths);
       walk(w, walk_lengths[i], end);
-      n_walks++;
-      if ((n_walks & (n_walks - 1)) == 0)
+      if ((n & (n - 1)) == 0)
         w->is_stopped |= machine_own_memory() > max_memory;
     }
+  }
 }
 
 /* Points standard output and error at /dev/null, and saves their descriptors. */
@@ -269,7 +298,8 @@ static bool open_and_run(const struct dependence_task *task, struct budget *budg
                      .ts = task->ts,
                      .memory = ts_watched_memory(task->ts),
                      .state = budget_alloc(budget, BUDGET_OTHER, bytes),
-                     .deadline = clock_real() + MAX_SECONDS};
+                     .began = clock_real(),
+                     .began_cpu = clock_thread_cpu()};
   if (w.state == NULL)
     return false;
   w.next = w.state + stride;
