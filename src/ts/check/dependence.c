@@ -45,8 +45,8 @@ struct walker {
   uint32_t length;
   struct ts_edge edge; /* to `next` */
   uint64_t random;
-  uint64_t favourites,
-      bias; /* of this walk: the seed of the actions' ranks, and their weight */
+  uint64_t favourites;       /* the seed of the actions' ranks in this walk */
+  uint64_t bias;             /* the weight of those ranks against chance */
   uint64_t busy[BUSY_WALKS]; /* the favourites of the latest walks that ran much C code */
   uint32_t n_busy;
   double most_busy; /* C statements for each step */
