@@ -58,6 +58,7 @@ static const struct record_field stage_fields[] = {
     FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
     FIELD("c_memory", c_memory, RECORD_ADDED),
     FIELD("has_readings", has_readings, RECORD_ADDED),
+    FIELD("revisions", revisions, RECORD_ADDED),
     FIELD("chosen", chosen, RECORD_ADDED),
 };
 #undef FIELD
@@ -162,6 +163,7 @@ void checkpoint_set_stage(struct checkpoint *c, const struct loaded *l, bool is_
                                        .keeps_slots = old->keeps_slots,
                                        .c_memory = C_MEMORY_KEPT,
                                        .has_readings = true,
+                                       .revisions = IR_REVISION_6,
                                        .chosen = c->stage.chosen};
 }
 
@@ -175,6 +177,14 @@ static struct legacy legacy_of(const struct checkpoint *c) {
                          .keeps_slots = c->stage.keeps_slots != 0,
                          .keeps_selects = c->stage.reduces_less != 0,
                          .keeps_priorities = c->stage.reduces_less != 0};
+}
+
+static unsigned lacking_revisions(const struct checkpoint *c) {
+  return (c->format <= UNREVISED_SET ? IR_REVISION_2 : 0u) |
+         (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u) |
+         (c->format <= IDLE_ACCEPT_SET ? IR_REVISION_4 : 0u) |
+         (c->stage.has_readings != 0 ? 0u : IR_REVISION_5) |
+         (IR_REVISION_6 & ~(unsigned)c->stage.revisions);
 }
 
 /* Reads the part of the header that is needed before the model is loaded. If the saved options
@@ -199,7 +209,7 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   if (c->has_groups)
     record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
   l->how.legacy = legacy_of(c);
-  c->has_readings = c->stage.has_readings != 0;
+  c->lacking = lacking_revisions(c);
   c->resumed_memory = c->stage.c_memory;
   const uint64_t n = sink_take_count(sink, MAX_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
@@ -481,12 +491,8 @@ static void report_distrust(const struct checkpoint *c) {
 
 /* The oldest format has only the hash of the product with a claim, which is not built yet. */
 bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
-  const unsigned lacking = (c->format <= UNREVISED_SET ? IR_REVISION_2 : 0u) |
-                           (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u) |
-                           (c->format <= IDLE_ACCEPT_SET ? IR_REVISION_4 : 0u) |
-                           (c->has_readings ? 0u : IR_REVISION_5);
   const bool is_lost = c_memory_is_lost((enum c_memory)c->resumed_memory, l->ts);
-  const char *feature = loaded_revisions(l) & lacking           ? "its rules of Promela"
+  const char *feature = loaded_revisions(l) & c->lacking        ? "its rules of Promela"
                         : c->resumed_memory == C_MEMORY_UNKNOWN ? unsound_embedded(l)
                                                                 : NULL;
   if (feature == NULL && !is_lost)

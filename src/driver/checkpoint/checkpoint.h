@@ -25,7 +25,8 @@ struct checkpoint_stage {
   uint64_t is_basic, reduces_less, keeps_slots; /* for struct legacy */
   uint64_t c_memory;                            /* enum c_memory */
   uint64_t has_readings;                        /* and with them IR_REVISION_5 */
-  uint64_t chosen;                              /* enum buffers_chosen */
+  uint64_t revisions; /* enum ir_revision: those from IR_REVISION_6 on */
+  uint64_t chosen;    /* enum buffers_chosen */
 };
 
 /* What decides the representatives of symmetry reduction. Absent from formats up to 21. */
@@ -45,9 +46,9 @@ struct checkpoint {
   bool has_partitions;        /* it records each search's number of partitions */
   bool has_groups;            /* it records checkpoint_group() of each complete search */
   bool has_audit;             /* it records what the audits have found */
-  bool has_readings;          /* its stage.has_readings */
-  uint64_t resumed_memory;    /* its stage.c_memory */
-  uint32_t partitions;        /* of the resumed search; 0: it is sequential */
+  unsigned lacking;        /* enum ir_revision: the later ones that its writer did not have */
+  uint64_t resumed_memory; /* its stage.c_memory */
+  uint32_t partitions;     /* of the resumed search; 0: it is sequential */
   void (*put_job)(void *context, struct sink *); /* saves the caller's other progress */
   void *context;
   double last;                  /* when the last file was written, or the command began */

@@ -97,22 +97,6 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
 
 /* ---- declarators ---- */
 
-/* Takes the name of a variable that is the whole length of an array; or else returns NULL. An
- * earlier field of the typedef hides a global. */
-static const struct promela_variable *take_length_name(struct promela_parser *p,
-                                                       const struct declaration *d) {
-  if (!promela_at(p, PROMELA_T_NAME) || promela_peek(p)->kind != PROMELA_T_RBRACKET)
-    return NULL;
-  struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
-  const struct promela_variable *v =
-      d->where == PROMELA_DECL_FIELD ? promela_field_named(d->structure, name->text) : NULL;
-  if (v == NULL && name->binding != NULL)
-    v = promela_find_variable(p, name, p->token.position);
-  if (v != NULL)
-    promela_advance(p);
-  return v;
-}
-
 /* The number in the declaration of a variable, as Spin finds it: it evaluates no operator. */
 static int32_t declared_number(const struct promela_variable *v) {
   if (v->channel != NULL)
@@ -121,23 +105,55 @@ static int32_t declared_number(const struct promela_variable *v) {
   return e != NULL && e->kind == PROMELA_CONST ? e->value : 0;
 }
 
+static int32_t positive_length(int32_t number) {
+  return number > 0 ? number : 8;
+}
+
+/* The length for a variable before revision 6, which evaluated its initial value; 0 if it could
+ * not be one. */
+static int32_t unrevised_length(const struct promela_variable *v) {
+  int32_t value = 0;
+  if (v == NULL || v->is_array || (v->initial != NULL && !promela_fold(v->initial, &value)))
+    return 0;
+  return positive_length(value);
+}
+
+/* If the whole length of an array is the name of a variable, takes that and returns its length;
+ * otherwise 0. An earlier field of the typedef hides a global. */
+static int32_t take_named_length(struct promela_parser *p, const struct declaration *d) {
+  if (!promela_at(p, PROMELA_T_NAME) || promela_peek(p)->kind != PROMELA_T_RBRACKET)
+    return 0;
+  struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
+  const struct promela_variable *field =
+      d->where == PROMELA_DECL_FIELD ? promela_field_named(d->structure, name->text) : NULL;
+  const struct promela_variable *outer =
+      name->binding != NULL ? promela_find_variable(p, name, p->token.position) : NULL;
+  if (field == NULL && outer == NULL)
+    return 0;
+  promela_advance(p);
+  const int32_t length = positive_length(declared_number(field != NULL ? field : outer));
+  const int32_t earlier = unrevised_length(outer);
+  const bool differs = earlier != 0 && earlier != length;
+  const bool is_revised = promela_record_revision(p->model, IR_REVISION_6, differs);
+  return differs && !is_revised ? earlier : length;
+}
+
 /* [ constant | NAME ] after the name. A variable as the length (is_name) stands for the number
  * in its declaration or, as in Spin, for 8 if that is not positive. */
 static bool parse_length(struct promela_parser *p, const struct declaration *d,
                          struct promela_variable *variable) {
   const struct promela_position begin = p->token.position;
   promela_advance(p);
-  const struct promela_variable *named = take_length_name(p, d);
-  int32_t length = named != NULL ? declared_number(named) : 0;
-  bool is_name = named != NULL;
+  int32_t length = take_named_length(p, d);
+  bool is_name = length != 0;
   if ((!is_name && !promela_parse_const(p, "the length of an array", &length, &is_name)) ||
       !promela_expect(p, PROMELA_T_RBRACKET, "after the length of the array"))
     return false;
-  if (is_name && length <= 0)
-    length = 8;
-  if (is_name)
+  if (is_name) {
+    length = positive_length(length);
     diag_warning(p->diag, begin.span, "a variable as the length of an array is taken as %d",
                  length);
+  }
   if (length < 1 || length > 65535) {
     promela_error(p, begin, "an array has 1 to 65535 elements, not %d", length);
     return false;
