@@ -129,6 +129,7 @@ struct search_result {
   bool is_slow;            /* abandoned because of search_parallel_options.patience */
   bool is_tied;            /* abandoned because its states mean something only in one process */
   bool lacks_memory_here;  /* of a search on ranks: this one has caused SEARCH_MEMORY */
+  bool has_drained;        /* states have gone to another store than `sorted`, or begun to */
   bool migration_failed;   /* the last migration lost states and ended the search */
   bool seems_unbounded;    /* a growing variable has kept the states from migrating to disk */
   /* the target of that migration, or of one for which there was too little memory; or NULL */

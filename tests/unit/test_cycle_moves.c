@@ -149,11 +149,10 @@ struct way {
   bool lossy;
 };
 
-static const struct way ways[] = {{"ndfs", "dfs", SEARCH_UNFAIR, false},
-                                  {"ndfs", "dfs", SEARCH_UNFAIR, true},
-                                  {"scc", "dfs", SEARCH_UNFAIR, false},
-                                  {"scc", "dfs", SEARCH_STRONG, false},
-                                  {"owcty", "bfs", SEARCH_UNFAIR, false}};
+static const struct way ways[] = {
+    {"ndfs", "dfs", SEARCH_UNFAIR, false}, {"ndfs", "dfs", SEARCH_UNFAIR, true},
+    {"scc", "dfs", SEARCH_UNFAIR, false},  {"scc", "dfs", SEARCH_STRONG, false},
+    {"scc", "dfs", SEARCH_WEAK, false},    {"owcty", "bfs", SEARCH_UNFAIR, false}};
 
 /* What the search finds that has all the memory, and does not move. */
 static void look_first(struct search_options options) {

@@ -39,6 +39,7 @@ static struct {
   uint8_t expanded[MANY];
   uint32_t n;
   struct short_memory memory; /* expansions for a sample are calls, too */
+  uint64_t fail_once;         /* this request alone is refused; reset to 0 if there are fewer */
   uint64_t open;              /* bytes when memory was taken */
   bool rests; /* for longer than pilots may take, at the first node expanded again */
 } world;
@@ -143,7 +144,11 @@ static bool search(const struct search_options *options, uint64_t room, uint64_t
   world.n = 0;
   world.memory.calls = world.memory.claimed = 0;
   budget_fail_after(world.budget, fail_after);
+  if (world.fail_once > 0)
+    budget_fail_once(world.budget, world.fail_once);
   search_run(&world.graph.ts, options, world.budget, &result);
+  if (budget_fail_once(world.budget, 0))
+    world.fail_once = 0;
   budget_fail_after(world.budget, 0);
   budget_return(world.budget, BUDGET_OTHER, world.memory.claimed);
   world.memory.claim_at = 0;
@@ -205,6 +210,18 @@ static void test_refused_from_then_on(void **state) {
   (void)state;
   seen.partial = seen.moved = seen.cut_in_move = seen.errors = 0;
   each(refuse_all, NODES);
+  assert_true(seen.partial > 0 && seen.moved > 0 && seen.cut_in_move > 0 && seen.errors > 0);
+}
+
+static void refuse_each_alone(const struct search_options *options) {
+  for (world.fail_once = 1; world.fail_once > 0; world.fail_once += world.fail_once > 0)
+    search(options, 0, 0);
+}
+
+static void test_refused_once(void **state) {
+  (void)state;
+  seen.partial = seen.moved = seen.cut_in_move = seen.errors = 0;
+  each(refuse_each_alone, NODES);
   assert_true(seen.partial > 0 && seen.moved > 0 && seen.cut_in_move > 0 && seen.errors > 0);
 }
 
@@ -321,6 +338,7 @@ int main(int n, char **word) {
   cmocka_set_test_filter(n > 1 ? word[1] : NULL);
   const struct CMUnitTest tests[] = {cmocka_unit_test(test_all_there),
                                      cmocka_unit_test(test_refused_from_then_on),
+                                     cmocka_unit_test(test_refused_once),
                                      cmocka_unit_test(test_refused_for_a_while),
                                      cmocka_unit_test(test_limits),
                                      cmocka_unit_test(test_squeezed),

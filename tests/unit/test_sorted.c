@@ -12,6 +12,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
+#include <zstd.h>
 
 #include <cmocka.h>
 
@@ -136,6 +137,22 @@ static void test_damage_to_any_byte_is_noticed(void **state) {
   budget_close(budget);
 }
 
+/* The contexts grow with the body, up to the size of their window. */
+static void test_the_budget_covers_zstandard(void **state) {
+  (void)state;
+  enum { MAX_KEY = 1 << 17 };
+  static uint8_t body[MAX_KEY];
+  struct blocks b = {.pages.budget = budget_open(0), .max_key = MAX_KEY};
+  struct block_header h = {.n = 1, .body_bytes = MAX_KEY};
+  assert_true(blocks_open(&b) && block_build(&b, (struct block_place){0}, &h, body, body));
+  assert_true(h.stored_bytes < h.body_bytes && block_unpack(&b, &h, body));
+  const size_t buffer = sizeof h + MAX_KEY + ZSTD_compressBound(blocks_max_body(MAX_KEY));
+  assert_true(buffer + ZSTD_sizeof_CCtx(b.compressor) + ZSTD_sizeof_DCtx(b.decompressor) <=
+              budget_used(b.pages.budget, BUDGET_STORE));
+  blocks_close(&b);
+  budget_close(b.pages.budget);
+}
+
 /* Makes one allocation fail, once the search has begun. */
 struct saboteur {
   struct budget *budget;
@@ -216,6 +233,7 @@ int main(void) {
       cmocka_unit_test(test_keys_outlast_the_growth_of_the_codec),
       cmocka_unit_test(test_a_run_holds_its_keys_in_order),
       cmocka_unit_test(test_damage_to_any_byte_is_noticed),
+      cmocka_unit_test(test_the_budget_covers_zstandard),
       cmocka_unit_test(test_the_search_survives_any_failed_allocation),
   };
   return cmocka_run_group_tests(tests, NULL, NULL);

@@ -68,8 +68,8 @@ static bool may_fit_without_tree(const struct plan *plan, const struct attempt *
     return false;
   if (a->search.store.allow_lossy)
     return r->migration_failed && (r->next_kind->has & STORE_EXACT);
-  return r->stats.memory.is_sorted && r->n_migrations > 1 && r->disk.error > 0 &&
-         !r->disk.has_lost_data &&
+  return r->stats.memory.is_sorted && (r->has_drained || r->n_migrations > 1) &&
+         r->disk.error > 0 && !r->disk.has_lost_data &&
          r->disk.peak / SEARCH_AMPLE_DISK < budget_limit(plan->loaded->budget);
 }
 

@@ -24,6 +24,7 @@
 #include "report/format/number.h"
 #include "report/format/style.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -346,9 +347,10 @@ static void register_files(struct loaded *l) {
   l->arena = inner;
 }
 
+/* A full disk is no mistake in the command, and the search may not need it. */
 static bool check_folder(struct loaded *l, const char *folder) {
   struct disk disk = {.folder = folder};
-  return disk_probe(&disk) ||
+  return disk_probe(&disk) || disk.error == ENOSPC || disk.error == EDQUOT ||
          loaded_fail(l, EXIT_INVALID,
                      "--disk-folder %s: %s; name a folder in which files can be made", folder,
                      strerror(disk.error));

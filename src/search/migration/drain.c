@@ -158,6 +158,7 @@ void search_begin_draining(struct search *s, const struct store_kind *kind,
                            const struct open_range *range) {
   struct store_usage usage;
   s->store_kind->usage(s->store, &usage);
+  s->result->has_drained = true;
   s->migration.to = (struct migration_target){
       .kind = kind,
       .config = {.kept_bits = usage.kept_bits,

@@ -256,9 +256,11 @@ void stats_finish(struct team *t) {
   hand_over_widths(t);
   result->n_estimates = first->n_estimates;
   memcpy(result->estimate, first->estimate, sizeof result->estimate);
-  for (uint32_t i = 0; i < t->transport.n_local; i++)
-    if (t->partition[i]->result.migration_failed) {
-      result->migration_failed = true;
-      result->next_kind = t->partition[i]->result.next_kind;
-    }
+  for (uint32_t i = 0; i < t->transport.n_local; i++) {
+    const struct search_result *own = &t->partition[i]->result;
+    result->has_drained |= own->has_drained;
+    result->migration_failed |= own->migration_failed;
+    if (own->migration_failed)
+      result->next_kind = own->next_kind;
+  }
 }
