@@ -228,6 +228,14 @@ static void note_restart(struct job *job, const char *how) {
     fprintf(job->plan->o->messages, "note: searching again %s\n", how);
 }
 
+static void stop_merging(struct job *job, const struct attempt *a) {
+  const struct options *o = job->plan->o;
+  job->settings.is_unmerged = true;
+  if (!o->value[OPTION_QUIET].given)
+    fprintf(o->messages, "note: searching again without statement merging: %s\n",
+            why_unmerged(a));
+}
+
 static void use_all_ranks(struct job *job, struct job_task *task, const struct attempt *a) {
   task->partitions = job->plan->ranks->n;
   task->needs_all_ranks = true;
@@ -285,7 +293,11 @@ void restart_clear_memory(struct job *job) {
   budget_trim();
 }
 
-static void lead_alone(struct job *job, const struct attempt *a) {
+static void lead_alone(struct job *job, const struct attempt *a, bool is_unreduced) {
+  if (is_unreduced) {
+    tasks_of(&job->tasks, a)->effort.is_unreduced = job->settings.is_unreduced = true;
+    note_restart(job, "without reductions, whose data leave too little memory");
+  }
   job->settings.leads_alone = true;
   checkpoint_note_exhausted(job->checkpoint, &a->search);
 }
@@ -293,7 +305,6 @@ static void lead_alone(struct job *job, const struct attempt *a) {
 void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   assert(reason != RESTART_NONE);
   assert(a == job->tasks.active);
-  const struct options *o = job->plan->o;
   const struct loaded *l = a->variant->loaded;
   struct job_task *task = tasks_of(&job->tasks, a);
   switch (reason) {
@@ -318,22 +329,15 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     raise_layout_size(&job->settings, native_more_slots(l->model));
     break;
   case RESTART_UNMERGED:
-    job->settings.is_unmerged = true;
-    if (!o->value[OPTION_QUIET].given)
-      fprintf(o->messages, "note: searching again without statement merging: %s\n",
-              why_unmerged(a));
+    stop_merging(job, a);
     break;
   case RESTART_WIDER_COUNTERS:
     raise_layout_size(&job->settings, widen_next_bits(a));
     repeat_pilot(&job->plan->methods.pilot);
     break;
   case RESTART_MORE_MEMORY:
-    lead_alone(job, a);
-    break;
   case RESTART_UNREDUCED:
-    task->effort.is_unreduced = job->settings.is_unreduced = true;
-    note_restart(job, "without reductions, whose data leave too little memory");
-    lead_alone(job, a);
+    lead_alone(job, a, reason == RESTART_UNREDUCED);
     break;
   case RESTART_SLOW_THREADS:
   case RESTART_THREADS_AGAIN:

@@ -16,8 +16,8 @@ enum {
 
 /* The fractions of the memory for the table, the filter, the readers of a merge, the indexes
  * and the gaps of a run. Pages leave SPARE_PART for the last three, and for the rest of the
- * search. Once the disk has less room than the memory, pages may soon need all, so what only
- * saves time gets less by a further factor. */
+ * search. If the disk has failed or has less room than the memory, pages may need all, so what
+ * only saves time gets less by a further factor. */
 enum {
   TABLE_PART = 4,
   FILTER_PART = 4,
@@ -44,7 +44,7 @@ void runs_divide_memory(struct run_set *s) {
   const uint64_t fixed = blocks_bytes(max_key) + 2 * writer_bytes(max_key);
   const uint64_t all = budget_used_all(s->budget) - fixed + budget_left(s->whole);
   const struct disk *disk = s->blocks.pages.file.disk;
-  const bool has_room = disk->error == 0 && disk->room >= disk->used + all;
+  const bool has_room = disk->error == 0 && disk->room >= all / s->scale;
   const uint64_t base = has_room ? all : all / DISKLESS_FACTOR;
   const uint64_t table = clamp(base / TABLE_PART, FIRST_TABLE, COLLECTOR_MAX_BYTES);
   const uint64_t readers = all / READERS_PART / reader_max_bytes(max_key);
