@@ -62,4 +62,10 @@ static inline uint64_t bits_next_random(uint64_t *state) {
   return z ^ (z >> 31);
 }
 
+/* A seed for XXH3. With a short input, a seed that differs in a few bits can cancel a
+ * difference in the input. */
+static inline uint64_t bits_seed(uint64_t number) {
+  return bits_next_random(&number);
+}
+
 #endif

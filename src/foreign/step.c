@@ -34,14 +34,14 @@ static bool wants_result(const struct foreign *f) {
 static void record(const struct foreign *f, uint64_t function, const uint8_t *state,
                    uint64_t result) {
   untracked_after_call(f->statics, 0);
-  untracked_record(f->statics, XXH3_64bits_withSeed(state, f->shape.max_bytes, function),
-                   result);
+  untracked_record(
+      f->statics, XXH3_64bits_withSeed(state, f->shape.max_bytes, bits_seed(function)), result);
 }
 
 static void hash_event(struct successor_call *g, uint32_t action, uint32_t error,
                        const void *state) {
   const uint32_t head[] = {action, error};
-  g->result = XXH3_64bits_withSeed(head, sizeof head, g->result);
+  g->result = XXH3_64bits_withSeed(head, sizeof head, bits_seed(g->result));
   if (state != NULL)
     g->result = XXH3_64bits_withSeed(state, g->f->shape.max_bytes, g->result);
 }

@@ -13,6 +13,7 @@
 #include "native/compile/users.h"
 #include "native/imports.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "base/guard.h"
 #include "ir/embedded.h"
@@ -63,25 +64,45 @@ static uint32_t state_length(const struct fragments *p, uint32_t live) {
 }
 
 /* Only c_state and c_track have room for a pointer. */
-static bool has_address(const struct fragments *p, const uint8_t *row, uint32_t live) {
-  return p->model->embedded->c_states.n > 0 &&
-         untracked_has_address(p->untracked, row, state_length(p, live));
+static size_t find_address(const struct fragments *p, const uint8_t *bytes, size_t n) {
+  return p->model->embedded->c_states.n > 0 ? untracked_find_address(p->untracked, bytes, n)
+                                            : n;
 }
 
 static void find_addresses(const struct fragments *p, const uint8_t *row, uint32_t live) {
   struct ts_memory *memory = untracked_interface(p->untracked);
-  memory->has_addresses = memory->has_addresses || has_address(p, row, live);
+  const size_t n = state_length(p, live);
+  memory->has_addresses = memory->has_addresses || find_address(p, row, n) < n;
 }
 
-/* A new heap block has another address each time, so a row with a pointer is left out. */
+/* A new heap block has another address each time, so pointers are left out. */
 static uint64_t hash_result(const struct fragments *p, const struct call_args *c,
                             enum guard_crash crash) {
   const bool has_value =
       c->holds && p->model->embedded->fragments.at[c->fragment]->is_expression;
-  const uint64_t seed = (uint64_t)(has_value ? (uint32_t)*c->value : 0) << 32 |
-                        (uint64_t)crash << 1 | (c->holds != 0);
-  return XXH3_64bits_withSeed(
-      c->row, has_address(p, c->row, c->live) ? 0 : state_length(p, c->live), seed);
+  uint64_t hash = bits_seed((uint64_t)(has_value ? (uint32_t)*c->value : 0) << 32 |
+                            (uint64_t)crash << 1 | (c->holds != 0));
+  for (size_t at = 0, end = state_length(p, c->live), n; at < end; at += n + sizeof(void *)) {
+    n = find_address(p, c->row + at, end - at);
+    hash = XXH3_64bits_withSeed(c->row + at, n, hash);
+  }
+  return hash;
+}
+
+static uint64_t hash_call(const struct fragments *p, const struct call_args *c) {
+  const uint64_t seed = bits_seed((uint64_t)c->fragment << 32 | c->self);
+  return XXH3_64bits_withSeed(c->row, state_length(p, c->live),
+                              seed + untracked_interface(p->untracked)->history);
+}
+
+static void record(const struct fragments *p, const struct call_args *c, uint64_t key,
+                   enum guard_crash crash) {
+  struct ts_memory *memory = untracked_interface(p->untracked);
+  untracked_record(p->untracked, key, hash_result(p, c, crash));
+  if (!p->model->embedded->fragments.at[c->fragment]->is_expression) {
+    memory->n_statements++;
+    memory->history = memory->is_on_trial ? key : 0;
+  }
 }
 
 /* Implements ts_fragments.call. Returns 0, the number of a crash, TS_FRAGMENT_STOPPED, or
@@ -102,17 +123,12 @@ static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_
     return TS_FRAGMENT_REFUSED;
   const bool is_recorded =
       p->untracked != NULL && untracked_wants_result(p->untracked, state_length(p, live));
-  const uint64_t key = is_recorded ? XXH3_64bits_withSeed(row, state_length(p, live),
-                                                          (uint64_t)fragment << 32 | self)
-                                   : 0;
+  const uint64_t key = is_recorded ? hash_call(p, &c) : 0;
   const enum guard_crash crash = guard_call(call_fragment, &c);
   if (p->untracked != NULL)
     untracked_after_call(p->untracked, fragment);
-  if (is_recorded && crash != GUARD_STOPPED) {
-    untracked_record(p->untracked, key, hash_result(p, &c, crash));
-    untracked_interface(p->untracked)->n_statements +=
-        !p->model->embedded->fragments.at[fragment]->is_expression;
-  }
+  if (is_recorded && crash != GUARD_STOPPED)
+    record(p, &c, key, crash);
   if (p->untracked != NULL && untracked_interface(p->untracked)->seeks_addresses)
     find_addresses(p, row, live);
   if (crash == GUARD_ABORT)
@@ -127,6 +143,8 @@ static uint32_t call_by_journal(const struct ts_fragments *entry, uint32_t fragm
                                 uint8_t *row, uint32_t frame, uint32_t self, uint32_t live,
                                 int32_t *value) {
   const struct fragments *p = (const struct fragments *)(const void *)entry;
+  if (untracked_interface(p->untracked)->is_on_trial)
+    return call(entry, fragment, row, frame, self, live, value);
   struct journal_call c = {
       .fragment = fragment, .self = self, .row = row, .length = state_length(p, live)};
   if (!journal_recall(p->journal, &c)) {

@@ -53,6 +53,12 @@ static const char for_files[] =
     " access clearerr close creat fclose feof ferror fgetc fgets fileno fopen fread fscanf "
     "fseek fstat ftell getc getdelim getline lseek mkdir open remove rename rewind "
     "stat ungetc unlink ";
+/* These have no effect outside the process during a trial (base/trial_files.h). */
+static const char confined[] =
+    " access asctime clearerr ctime ctime_r fclose feof ferror fgetc fgets fopen fread fscanf "
+    "fseek ftell getc getdelim getline gmtime gmtime_r localtime localtime_r mktime "
+    "pthread_mutex_destroy pthread_mutex_init pthread_mutex_lock pthread_mutex_trylock "
+    "pthread_mutex_unlock rewind stat strftime strtok ungetc ";
 static const char for_input[] =
     " dlsym dup dup2 fdopen getchar gets getwchar read readv recv scanf stdin stdinp syscall "
     "vscanf wscanf ";
@@ -68,7 +74,7 @@ struct findings {
   const struct ir_model *model;
   const char *external;  /* the first name with external state, or NULL */
   const char *allocator; /* one whose blocks are not restored, or NULL */
-  bool outlasts_load, reads_input, uses_errno, uses_environment, allocates;
+  bool is_unconfined, outlasts_load, reads_input, uses_errno, uses_environment, allocates;
 };
 
 struct name {
@@ -109,6 +115,7 @@ static bool is_mathematical(struct name name) {
 }
 
 static void note_external(struct findings *f, const char *name) {
+  f->is_unconfined |= !is_in(confined, plain_name(name));
   if (f->external == NULL)
     f->external = arena_printf(f->model->arena, "%s", name);
 }
@@ -118,6 +125,7 @@ static void note_import(void *findings, const char *symbol) {
   const struct name name = plain_name(symbol);
   if (strncmp(symbol, of_pan, strlen(of_pan)) == 0) {
     note_external(f, symbol + strlen(of_pan));
+    f->is_unconfined = true;
   } else if (is_in(" errno errno_location ", name)) {
     f->uses_errno = true;
   } else if (is_in(" getenv ", name)) {
@@ -199,6 +207,8 @@ struct imports imports_examine(const struct ir_model *model, const struct users_
     *imports.external = (struct ts_external){
         .name = f.external,
         .reads_input = f.reads_input,
+        .allows_trials = !f.is_unconfined && !f.reads_input && !c->calls_at_start &&
+                         !traits.has_constructors && object_substitute("fopen") != NULL,
         .doubt_of_load =
             is_dirty || (was_used && f.outlasts_load) ? TS_DOUBT_EARLIER_RUN : TS_DOUBT_NONE};
   }

@@ -6,6 +6,7 @@
 #include "native/journal.h"
 
 #include "base/array.h"
+#include "base/bits.h"
 #include "base/hash_table.h"
 #include "base/text.h"
 
@@ -87,7 +88,8 @@ bool journal_recall(struct journal *j, struct journal_call *c) {
     j->has_run = true;
     return false;
   }
-  j->key = XXH3_128bits_withSeed(c->row, c->length, (uint64_t)c->fragment << 32 | c->self);
+  j->key = XXH3_128bits_withSeed(c->row, c->length,
+                                 bits_seed((uint64_t)c->fragment << 32 | c->self));
   if (j->phase == RECORDING) {
     memcpy(j->before, c->row, c->length);
     return false;

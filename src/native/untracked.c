@@ -17,6 +17,7 @@
 
 #include "base/clock.h"
 #include "base/system/object.h"
+#include "base/trial_files.h"
 
 #include <assert.h>
 #include <ctype.h>
@@ -248,14 +249,16 @@ bool untracked_wants_result(struct untracked *u, size_t length) {
   return true;
 }
 
-/* Without memory for the cache, only the errors on walks show a dependence. */
+/* Without memory for the cache, only the errors on walks show a dependence. A search does not
+ * keep ts_memory.history, so its calls of fragments are compared only with those of walks. */
 void untracked_record(struct untracked *u, uint64_t call, uint64_t result) {
   if (u->results == NULL && u->memory.has_changed)
     u->results = budget_alloc(u->budget, BUDGET_OTHER, RESULTS * sizeof *u->results);
-  if (u->results == NULL)
+  if (u->results == NULL || trial_files_have_failed())
     return;
   struct result *r = &u->results[call % RESULTS];
-  u->memory.decides_steps |= r->call == call && r->hash != result;
+  u->memory.decides_steps |=
+      r->call == call && r->hash != result && (u->model == NULL || u->memory.is_on_trial);
   *r = (struct result){call, result};
 }
 
@@ -278,13 +281,13 @@ static bool may_be_address(const struct untracked *u, uintptr_t value) {
 }
 
 /* Nothing in a state is aligned. */
-bool untracked_has_address(const struct untracked *u, const uint8_t *bytes, size_t n) {
+size_t untracked_find_address(const struct untracked *u, const uint8_t *bytes, size_t n) {
   for (uintptr_t i = 0, value; i + sizeof value <= n; i++) {
     memcpy(&value, bytes + i, sizeof value);
     if (may_be_address(u, value))
-      return true;
+      return i;
   }
-  return false;
+  return n;
 }
 
 /* ---- restoring ---- */
@@ -361,7 +364,8 @@ static void request(struct ts_memory *memory, enum ts_memory_request what) {
     name_changes(u);
   if (what == TS_MEMORY_RECORD || what == TS_MEMORY_NAME)
     return;
-  const bool is_intercepted = u->journal != NULL && journal_intercept(u->journal, what);
+  const bool is_intercepted =
+      u->journal != NULL && !memory->is_on_trial && journal_intercept(u->journal, what);
   if (what == TS_MEMORY_END || (is_intercepted && what != TS_MEMORY_COMPARE))
     return;
   if (what == TS_MEMORY_RETRACE)

@@ -37,8 +37,8 @@ bool untracked_wants_result(struct untracked *, size_t length);
 /* Call after untracked_after_call(), with hashes of the call and its state, and of its result.
  * Sets ts_memory.decides_steps if the same call has had another result. */
 void untracked_record(struct untracked *, uint64_t call, uint64_t result);
-/* Whether these bytes of a state may hold a pointer. */
-bool untracked_has_address(const struct untracked *, const uint8_t *bytes, size_t n);
+/* The offset of the first word in these bytes of a state that may be a pointer, or n. */
+size_t untracked_find_address(const struct untracked *, const uint8_t *bytes, size_t n);
 
 struct ts_memory *untracked_interface(struct untracked *);
 

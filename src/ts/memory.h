@@ -45,6 +45,7 @@ enum ts_doubt {
 struct ts_external {
   const char *name; /* of something through which the code reaches such state */
   bool reads_input;
+  bool allows_trials;  /* the code can run again, and change nothing outside the process */
   enum ts_doubt doubt; /* since TS_MEMORY_BEGIN */
   /* The driver may raise these before the first search: */
   enum ts_doubt doubt_of_load; /* applies to every search */
@@ -61,11 +62,16 @@ struct ts_memory {
   bool has_libraries;           /* it includes the variables of shared libraries */
   struct ts_external *external; /* NULL: the model has no external state */
   bool has_heap;                /* the code allocates blocks, which a rewind does not restore */
-  bool refuses_statements; /* set by the caller: each c_code is a model error, and does not run
-                            */
-  bool decides_steps;      /* as two results of one call in one state, or a walk, have shown */
-  uint64_t n_statements;   /* the recorded calls of c_code */
-  uint32_t rigour;         /* of the test that it has passed (check/dependence.h), or 0 */
+  /* Set by the test of check/dependence.h: */
+  bool is_on_trial;        /* requests and calls pass by the journal */
+  bool refuses_statements; /* each c_code is a model error, and does not run */
+  /* A hash of the c_code that the current event has run, which may pass values on in this
+   * memory. The test clears it, and only calls with the same hash are compared. */
+  uint64_t history;
+  /* What that test finds: */
+  bool decides_steps;    /* as two results of one call in one state, or a walk, have shown */
+  uint64_t n_statements; /* the recorded calls of c_code */
+  uint32_t rigour;       /* of the test that it has passed (check/dependence.h), or 0 */
   size_t bytes;
   const char *variables;       /* some that have changed, as a list in words; NULL: unknown */
   struct ts_position position; /* of the code that changed it; file NULL: unknown */

@@ -9,7 +9,7 @@ from fresh_c import compile_c, library
 from harness import large, main
 
 HEADERS = "".join(f"#include <{name}.h>\n" for name in
-                  "err error pthread stdio stdlib sys/syscall sys/wait threads unistd".split())
+                  "err error pthread signal stdio stdlib sys/syscall sys/wait threads unistd".split())
 THIRD_CALL = """c_decl { extern int calls; void work(void); }
 c_track "&calls" "sizeof calls"
 active [3] proctype P() { c_code { work(); } }
@@ -19,7 +19,8 @@ ENDINGS = ["exit(0)", "_exit(0)", "_Exit(0)", "quick_exit(0)", "abort()", 'err(0
            'error(256, 0, "a")', "pthread_exit(0)", "thrd_exit(0)", "syscall(SYS_exit_group, 0)",
            "syscall(SYS_exit, 0)", 'execl("/bin/true", "true", (char *)0)', 'execlp("true", "true", (char *)0)',
            f'execv("/bin/true", {WORDS})', f'execvp("true", {WORDS})', f'execve("/bin/true", {WORDS}, 0)',
-           "daemon(1, 1)", "stop(0)"]
+           "daemon(1, 1)", "raise(SIGTERM)", "raise(SIGPIPE)", "kill(getpid(), SIGINT)",
+           "pthread_kill(pthread_self(), SIGUSR1)", "stop(0)"]
 ENDED = "calls exit or abort"
 NO_VERDICT = "ends the process, so there is no verdict"
 
@@ -159,7 +160,8 @@ int sum(void) {
 
 def check_a_changed_header_is_noticed_however_it_is_included(t):
     for line in ('#include /* a\n b */ "last.h"', '# /**/ include "last.h"', '#inc\\\nlude \\\n"la\\\nst.h"',
-                 '%:include <last.h>', '#import "last.h"', 'char c = \'"\'; /* a */\n#include /**/ "last.h"'):
+                 '%:include <last.h>', '#import "last.h"', 'char c = \'"\'; /* a */\n#include /**/ "last.h"',
+                 '#define NAME "last.h"\n#include NAME', "#define TEXT(x) #x\n#include TEXT(last.h)"):
         t.file("last.h", "#define LAST 5000\n")
         t.file("m.c", model(COUNT.replace("9", "LAST"), before=line))
         t.run("check", "m.c", "--checkpoint", "c.ck,0.000001", "--max-visits", "2000", "--force", status=3)

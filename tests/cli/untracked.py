@@ -87,11 +87,40 @@ def check_memory_that_the_state_determines_keeps_its_proof(t):
             " c_code { free(p); } od }",
             "c_decl { int *p; }\ninit { do :: c_code { p = calloc(1, 4); }; d_step { c_code { ++*p; }; skip };"
             " assert(c_expr { *p == 1 }); atomic { c_code { free(p); }; if :: skip :: skip fi } od }",
+            "c_decl { int op; }\nbyte x; init { do :: atomic { if :: c_code { op = 1; } :: c_code { op = 2; } fi;"
+            " c_code { now.x = (now.x + op) % 5; } } od }",
+            "c_decl { int n; }\nbyte x; active [3] proctype P() { do :: x < 2 -> c_code { n++; }; x++"
+            " :: x > 0 -> c_code { n++; }; x-- od }",
             "c_decl { char big[300000]; }\n"
             "init { atomic { c_code { big[7]++; }; if :: skip :: skip fi }; assert(c_expr { big[7] == 1 }) }",
             'c_state "int *p" "Global"\ninit { c_code { now.p = calloc(1, 4); }; assert(c_expr { *now.p == 0 }) }',
             "c_decl { int n; }\ninit { atomic { c_code { n++; }; if :: skip :: skip fi }; assert(c_expr { n == 1 }) }"):
         holds(t, text)
+
+
+@large
+def check_files_and_locks_do_not_hide_it(t):
+    """The walks leave the user's files alone."""
+    t.need("cc")
+    log = 'FILE *f = fopen("log", "a"); fputs("x", f); fclose(f); sold++'
+    for work in log, 'if (!kept) kept = fopen("log", "a"); sold++', "time_t t = 0; ctime(&t); sold++":
+        depends(t, "'sold'", text=TILLS % ("int sold; FILE *kept;", work, "sold < 500"))
+    assert len((t.folder / "log").read_text()) < 20
+    t.file("part.c", "#include <assert.h>\n#include <pthread.h>\nstatic pthread_mutex_t m; static int k;\n"
+           "void push(void) { pthread_mutex_lock(&m); k++; pthread_mutex_unlock(&m); assert(k < 50); }")
+    depends(t, "'k'", "--link", "part.c", text=TILLS % ("void push(void);", "push()", "1"))
+    assert "not tested" not in holds(t, TILLS % ("int sold;", log, "1")).stdout
+    holds(t, 'c_decl { FILE *f; }\ninit { c_code { f = fopen("log", "w"); }; do :: c_code { fputs("y", f); }'
+          " :: break od; c_code { fclose(f); } }")
+    assert (t.folder / "log").read_text() == "y"
+    assert "(not tested)" in holds(t, TILLS % ("int sold;", 'remove("log"); sold++', "1")).stdout
+
+
+@large
+def check_a_tracked_pointer_does_not_hide_it(t):
+    t.need("cc")
+    depends(t, "'n'", text='c_decl { char *name = "a"; int n; }\nc_track "&name" "sizeof name"\nbit alarm;\n'
+            "init { do :: c_code { now.alarm = ++n > 30; } od }\nltl safe { [] !alarm }")
 
 
 def check_a_model_in_c(t):

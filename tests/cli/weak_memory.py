@@ -310,6 +310,10 @@ def check_a_question_names_all_that_its_option_locks(t):
     t.file("m.pml", "byte a, b; active [2] proctype P() { a++; b++; a + b > 0 }")
     guess, = t.check("m.pml", *TSO)["memory_model"]["guesses"]
     assert "'a++' (m.pml:1) is a locked instruction and that 'b++'" in guess["question"], guess
+    t.file("m.pml", "byte total, done; active [2] proctype P() { total = total + 1; done++ }\n"
+           "active proctype M() { done == 2; assert(total == 2) }")
+    guess = t.check("m.pml", *TSO, status=3)["memory_model"]["guesses"][-1]
+    assert guess["yes"] == "--locked 1" and "'total = total + 1'" in guess["question"], guess
 
 
 def guesses(t, text, *words):

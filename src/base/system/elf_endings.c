@@ -1,5 +1,5 @@
-/* elf_endings.c - substitutes for the C library's functions that end the process or its thread.
- * See object.h.
+/* elf_endings.c - substitutes for the C library's functions that end the process or its thread,
+ * and the table of all substitutes. See object.h.
  *
  * Each tells the guard first (base/guard.h), which returns only if the caller may do as it
  * asks, as in a child that user code has forked.
@@ -7,11 +7,13 @@
 #include "base/system/object.h"
 
 #include "base/guard.h"
+#include "base/trial_files.h"
 
 #include <dlfcn.h>
 #include <err.h>
 #include <errno.h>
 #include <pthread.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -105,6 +107,39 @@ static long on_syscall(long number, ...) {
   return syscall(number, a[0], a[1], a[2], a[3], a[4], a[5]);
 }
 
+static bool is_in_cairn(const void *function) {
+  Dl_info its, own;
+  return dladdr(function, &its) != 0 && dladdr((const void *)is_in_cairn, &own) != 0 &&
+         its.dli_fbase == own.dli_fbase;
+}
+
+/* Cairn catches or ignores some signals that would end another program. The guard's own
+ * handlers, which have SA_SIGINFO, need no help. */
+static void note_signal(pid_t to, int number) {
+  struct sigaction now;
+  if ((to != 0 && to != getpid()) || sigaction(number, NULL, &now) != 0 ||
+      (now.sa_flags & SA_SIGINFO))
+    return;
+  if (now.sa_handler == SIG_IGN ? number == SIGPIPE || number == SIGXFSZ
+                                : is_in_cairn((const void *)now.sa_handler))
+    guard_end_process();
+}
+
+static int on_raise(int number) {
+  note_signal(0, number);
+  return raise(number);
+}
+
+static int on_kill(pid_t to, int number) {
+  note_signal(to, number);
+  return kill(to, number);
+}
+
+static int on_pthread_kill(pthread_t thread, int number) {
+  note_signal(0, number);
+  return pthread_kill(thread, number);
+}
+
 /* The guard does not notice the child of vfork(), so that becomes fork(). */
 static const struct {
   const char *name;
@@ -134,7 +169,13 @@ static const struct {
     BY("pthread_exit", on_pthread_exit),
     BY("thrd_exit", on_pthread_exit),
     BY("syscall", on_syscall),
-    BY("vfork", fork)};
+    BY("raise", on_raise),
+    BY("kill", on_kill),
+    BY("pthread_kill", on_pthread_kill),
+    BY("vfork", fork),
+    BY("fopen", trial_files_open),
+    BY("fopen64", trial_files_open),
+    BY("fclose", trial_files_close)};
 enum { SUBSTITUTES = sizeof substitutes / sizeof *substitutes };
 
 const void *object_substitute(const char *name) {

@@ -124,6 +124,11 @@ bool object_bind(void *handle) {
   return true;
 }
 
+const void *object_substitute(const char *name) {
+  (void)name;
+  return NULL;
+}
+
 void object_substitute_in(void *memory, size_t bytes) {
   (void)memory, (void)bytes;
 }

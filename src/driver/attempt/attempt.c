@@ -385,6 +385,7 @@ bool attempt_judge(struct attempt *a) {
   outcome->result = &a->result;
   outcome->search = &a->search;
   outcome->external = ts_external(l->ts) == NULL ? NULL : ts_external(l->ts)->name;
+  outcome->is_c_untested = outcome->external != NULL && !ts_external(l->ts)->allows_trials;
   outcome->has_changed_c_memory = ts_watched_has_changed(l->ts);
   outcome->has_unmatched = l->ts->stateful != NULL;
   a->search.fairness = plan->search.fairness; /* what holds on all runs holds on fair ones */

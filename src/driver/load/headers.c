@@ -1,7 +1,7 @@
 /* headers.c - finds the user's own C headers by the text of #include lines. See headers.h.
  *
  * Conditions are not evaluated, so a header may count although it is skipped, or in a comment.
- * One whose name comes from a macro is missed.
+ * If a macro gives the name of one, each file counts that a definition mentions.
  */
 #include "driver/load/headers.h"
 
@@ -17,10 +17,12 @@ struct headers {
   const struct source *model;
   const char *const *folder; /* of -I */
   uint32_t n_folders;
+  bool has_macro; /* that gives the name in some #include */
   struct {
     const struct source **at;
     uint32_t n, capacity;
   } found;
+  uint32_t n_scanned; /* of those */
 };
 
 /* Adds the named file from the directory of `other`. False if there is no such file. */
@@ -38,20 +40,59 @@ static bool add_beside(struct headers *h, const char *other, const char *name) {
   return true;
 }
 
-/* Adds the files that `source` includes. A quoted name is looked up beside `source` first;
- * then in the model's directory, and then in those of -I. */
-static void scan(struct headers *h, const struct source *source) {
-  for (struct include d = {.end = source->text}; include_next(&d);) {
-    bool is_found = (d.opening == '"' && add_beside(h, source->name, d.name)) ||
-                    add_beside(h, h->model->name, d.name);
-    /* #include_next may pass over the first files of that name. */
-    for (uint32_t i = 0; i < h->n_folders && (!is_found || d.kind == INCLUDE_NEXT); i++)
-      is_found = add_beside(h, arena_printf(h->arena, "%s/", h->folder[i]), d.name);
+/* A quoted name is looked up beside `source` first; then in the model's directory, and then in
+ * those of -I. */
+static void add_included(struct headers *h, const struct source *source, const char *name,
+                         bool is_quoted, bool is_next) {
+  bool is_found =
+      (is_quoted && add_beside(h, source->name, name)) || add_beside(h, h->model->name, name);
+  /* #include_next may pass over the first files of that name. */
+  for (uint32_t i = 0; i < h->n_folders && (!is_found || is_next); i++)
+    is_found = add_beside(h, arena_printf(h->arena, "%s/", h->folder[i]), name);
+}
+
+/* Adds each word with a dot, up to the end of the line, that names a file. */
+static void add_mentioned(struct headers *h, const struct source *source, const char *at) {
+  while (*at != '\0' && *at != '\n') {
+    const size_t n = strcspn(at, " \t\r\n\"<>(),=");
+    if (memchr(at, '.', n) != NULL)
+      add_included(h, source, arena_text(h->arena, at, n), true, false);
+    at += n > 0 ? n : 1;
   }
 }
 
-/* Hashes the files of --link and the headers, transitively: `found` grows while it is
- * scanned. */
+static void scan(struct headers *h, const struct source *source) {
+  for (struct include d = {.end = source->text}; include_next(&d);)
+    if (d.opening != 0) {
+      add_included(h, source, d.name, d.opening == '"', d.kind == INCLUDE_NEXT);
+    } else if (!d.is_hidden) {
+      h->has_macro = true;
+      add_mentioned(h, source, d.begin);
+    }
+}
+
+static void scan_definitions(struct headers *h, const struct source *source) {
+  for (const char *at = source->text; (at = strstr(at, "define")) != NULL; at++)
+    add_mentioned(h, source, at);
+}
+
+/* `found` grows while it is scanned. */
+static void scan_found(struct headers *h) {
+  while (h->n_scanned < h->found.n)
+    scan(h, h->found.at[h->n_scanned++]);
+}
+
+static void scan_macros(struct headers *h, const struct loaded *l) {
+  for (uint32_t i = 0; i < l->how.n_defines; i++)
+    add_mentioned(h, h->model, l->how.define[i]);
+  scan_definitions(h, h->model);
+  for (uint32_t i = 0; i < h->found.n; i++) {
+    scan_definitions(h, h->found.at[i]);
+    scan_found(h);
+  }
+}
+
+/* Hashes the files of --link and the headers, transitively. */
 uint64_t headers_hash(const struct loaded *l) {
   struct headers h = {.arena = l->arena, .model = l->source};
   uint64_t hash = 0;
@@ -65,9 +106,10 @@ uint64_t headers_hash(const struct loaded *l) {
   scan(&h, l->source);
   for (uint32_t i = 0; i < l->how.n_links; i++) /* from the current directory */
     add_beside(&h, "", l->how.link[i]);
-  for (uint32_t i = 0; i < h.found.n; i++) {
+  scan_found(&h);
+  if (h.has_macro)
+    scan_macros(&h, l);
+  for (uint32_t i = 0; i < h.found.n; i++)
     hash = XXH3_64bits_withSeed(h.found.at[i]->text, h.found.at[i]->length, hash);
-    scan(&h, h.found.at[i]);
-  }
   return hash;
 }

@@ -123,6 +123,23 @@ static void decide(struct weak *w, const struct weak_step *s) {
   }
 }
 
+/* Once the user has said that its variables are memory, this step looks locked too, and the
+ * option that states a guess on its line covers it. So the guess is also about this step. */
+static void join_guess_on_line(struct weak *w, const struct weak_step *s) {
+  if (!s->may_update || s->shown == NULL || s->is_stated || s->process->is_init ||
+      looks_locked(s))
+    return;
+  for (uint32_t i = 0; i < w->notes->guesses.n; i++) {
+    struct ts_guess guess = w->notes->guesses.at[i];
+    if (guess.reading == TS_READ_PLAIN && has_line(w, s, guess.name)) {
+      guess.reason = s->is_sequence ? TS_LOCK_SEQUENCE : TS_LOCK_UPDATE;
+      guess.text = weak_statement(w, s->shown);
+      *ARENA_PUSH(w->arena, &w->notes->guesses) = guess;
+      return;
+    }
+  }
+}
+
 /* ---- channels ---- */
 
 /* The role that the options give to the channel of an operation, or TS_ROLES. */
@@ -168,5 +185,7 @@ bool weak_find_locks(struct weak *w) {
           e->edge.operation != NULL && is_channel_fence(w, &all.at[i], &e->edge);
     }
   }
+  for (uint32_t i = 0; i < all.n; i++)
+    join_guess_on_line(w, &all.at[i]);
   return true;
 }

@@ -287,6 +287,9 @@ static void note_accesses(struct weak *w, struct weak_step *s, uint32_t i) {
     if (!is_own_load(load))
       continue;
     s->uses_channel |= weak_is_channel_load(load);
+    s->may_update |= weak_may_be_memory(w, load->source) &&
+                     is_contended(w, s->process, load->source) &&
+                     (s->is_sequence || weak_is_update(load));
     if (weak_role(w, load->source) == TS_DELAYED && is_contended(w, s->process, load->source)) {
       s->loads_contended = true;
       s->updates_contended |= weak_is_update(load);

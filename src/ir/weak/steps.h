@@ -22,6 +22,7 @@ struct weak_step {
    */
   const struct ir_edge *shown;
   bool loads_contended, updates_contended, uses_channel;
+  bool may_update; /* as an update, or in a sequence, it loads what some reading contends for */
   /* Those that are contended in some reading, and that of an exchange. */
   struct weak_references exchanged;
   /* It exchanges one reference, and its other stores are results, which no thread loads. */

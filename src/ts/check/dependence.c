@@ -14,11 +14,13 @@
 #include "base/clock.h"
 #include "base/guard.h"
 #include "base/machine.h"
+#include "base/trial_files.h"
 
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
+#include <xxhash.h>
 
 /* Work counts calls of successors(). Only slow, sleeping or leaking C code meets the limits on
  * time and growth. */
@@ -95,6 +97,7 @@ static bool fire(struct walker *w, struct ts_event *cursor, uint32_t n) {
   struct ts_batch batch = batch_of(w, n);
   if (n > 0)
     request(w, TS_MEMORY_REWIND);
+  w->memory->history = 0;
   const int32_t status = ts_code(w->ts)->successors(w->ts, w->state, w->length, cursor,
                                                     n > 0 ? w->others : NULL, &batch);
   w->work++;
@@ -123,8 +126,13 @@ static uint32_t choose_action(struct walker *w) {
   return best;
 }
 
+static uint64_t hash_successor(const struct walker *w) {
+  return w->has_fired ? XXH3_64bits(w->next, w->edge.length) + w->edge.kind : 0;
+}
+
 /* Other paths of the atomic sequence have changed the memory too. Of those, this runs only the
- * first statement of each option. */
+ * first statement of each option, but before the path goes on. Where that changes the
+ * successor, the event is fired in the ordinary way again. */
 static void fire_path_alone(struct walker *w) {
   uint32_t step[MAX_STEPS];
   if (w->ts->memory == NULL || w->ts->stateful != NULL ||
@@ -134,15 +142,21 @@ static void fire_path_alone(struct walker *w) {
   for (uint32_t i = 0; i < w->inside.n_steps; i++)
     step[i] = inside_action(&w->inside, i);
   struct ts_batch batch = batch_of(w, 1);
+  struct ts_event event = w->edge.event;
+  const uint64_t ordinary = hash_successor(w);
   request(w, TS_MEMORY_REWIND);
+  w->memory->history = 0;
   w->has_fired = paths_fire(w->ts, w->state, w->length, &(struct ts_paths){.action = step},
                             &(struct ts_path){.n = w->inside.n_steps}, true, &batch);
+  if (hash_successor(w) != ordinary)
+    fire(w, &event, 1);
 }
 
 /* Fires a random outcome of the action. Doing so again is harmless only if a rewind undoes it.
  */
 static void fire_action(struct walker *w, uint32_t action) {
-  const bool may_repeat = !w->memory->is_large && !w->memory->has_heap;
+  const bool may_repeat =
+      !w->memory->is_large && !w->memory->has_heap && w->memory->external == NULL;
   uint64_t seed = ~w->favourites + action;
   const bool is_favourite = bits_next_random(&w->random) % (w->bias + 1) > 0;
   const uint32_t choice = (uint32_t)(bits_next_random(is_favourite ? &seed : &w->random) %
@@ -151,11 +165,11 @@ static void fire_action(struct walker *w, uint32_t action) {
   const bool has_more = fire(w, &(struct ts_event){action, choice}, 1);
   if (!w->has_fired && may_repeat)
     fire(w, &(struct ts_event){action, 0}, 1);
-  bits_set(w->others, action);
   if (has_more && choice == w->last_choice[action])
     w->last_choice[action]++;
   if (w->has_fired && may_repeat && w->last_choice[action] > 0)
     fire_path_alone(w);
+  bits_set(w->others, action);
 }
 
 /* Limits of Cairn are no errors of the model. */
@@ -168,6 +182,7 @@ static bool has_wrong_state(const struct walker *w) {
   const struct ts_shape *shape = w->ts->shape;
   const struct ts_code *code = ts_code(w->ts);
   uint32_t fault = TS_NONE;
+  w->memory->history = 0;
   for (uint32_t i = 0; i < shape->n_atoms; i += 64)
     code->letter(w->ts, w->state, w->length, i, bits_min32(64, shape->n_atoms - i), &fault);
   return code->violated(w->ts, w->state, w->length, 0, &fault) < shape->n_properties &&
@@ -192,7 +207,7 @@ static bool step(struct walker *w) {
     fire_action(w, action);
   is_wrong |= w->has_fired && w->edge.kind != TS_FINE && is_error(w, w->edge.fault);
   w->is_stopped |= must_stop(w); /* a call that was cut short has any result */
-  w->memory->decides_steps |= is_wrong && !w->is_stopped;
+  w->memory->decides_steps |= is_wrong && !w->is_stopped && w->memory->external == NULL;
   if (!w->has_fired || w->edge.kind == TS_MODEL_ERROR)
     return false;
   memcpy(w->state, w->next, ts_stride(w->ts->shape));
@@ -223,13 +238,16 @@ static void walk(struct walker *w, uint32_t max_length, uint64_t max_work) {
   const uint64_t before = w->memory->n_statements;
   uint32_t n = 0;
   w->work += WORK_PER_WALK;
+  trial_files_begin();
   ts_memory_request(w->ts, TS_MEMORY_RESET);
   w->memory->request(w->memory, TS_MEMORY_RECORD);
   memset(w->state, 0, ts_stride(w->ts->shape));
   w->length = ts_code(w->ts)->initial(
       w->ts, (uint32_t)(w->favourites >> 16) % w->ts->shape->n_initial, w->state);
-  while (n < max_length && w->work < max_work && !is_over(w) && step(w))
+  while (n < max_length && w->work < max_work && !is_over(w) && step(w) &&
+         !trial_files_have_failed())
     n++;
+  trial_files_end();
   if (n == TRIAL_LENGTH)
     note_busy(w, (double)(w->memory->n_statements - before) / n);
   w->memory->request(w->memory, TS_MEMORY_NAME);
@@ -279,10 +297,13 @@ static void run(struct walker *w) {
   int saved[2] = {-1, -1};
   if (w->task->mutes)
     mute(saved);
+  w->memory->is_on_trial = true;
   walk_all(w);
   unmute(saved);
   guard_stop_by(outer);
   ts_memory_request(w->ts, TS_MEMORY_RESET);
+  w->memory->is_on_trial = false;
+  w->memory->history = 0;
   if (requests != NULL) { /* putrail() saves only runs of a search */
     *requests->next = next_trail;
     requests->n = n_requests;
@@ -317,7 +338,8 @@ static bool open_and_run(const struct dependence_task *task, struct budget *budg
 enum dependence dependence_test(const struct dependence_task *task, struct budget *budget) {
   struct ts_memory *memory = ts_watched_memory(task->ts);
   const uint32_t rigour = 1u + task->is_error_free + task->is_deadlock_free;
-  if (!ts_watched_has_changed(task->ts) || memory->external != NULL ||
+  if (!ts_watched_has_changed(task->ts) ||
+      (memory->external != NULL && !memory->external->allows_trials) ||
       task->ts->shape->n_initial == 0)
     return DEPENDENCE_UNSEEN;
   memory->request(memory, TS_MEMORY_NAME);
