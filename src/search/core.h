@@ -45,6 +45,7 @@ struct search_migration_state {
   uint64_t at;                      /* this many stored states force a migration */
   uint64_t check_at;                /* at this many, search_migrate_if_due() is called */
   const struct store_kind *refused; /* an attempt to migrate to this one failed */
+  uint64_t copy_failed_in;          /* the budget in which a copy did not fit, or 0 */
   /* A migration to this kind waits for a point at which the search can be saved; or NULL. */
   const struct store_kind *due;
   bool stopped_compiler;    /* the C compiler was stopped to free its memory */
@@ -60,7 +61,8 @@ struct search_migration_state {
   /* The other members describe the running migration. The search keeps its old store until the
    * end. */
   bool is_running;
-  bool adds_marks; /* `store_has_marks` holds only for the target */
+  bool regains_reserve; /* it was resumed, and had `reserve` when it was saved */
+  bool adds_marks;      /* `store_has_marks` holds only for the target */
   struct migration_target to;
   uint64_t cursor;    /* the position in the old store */
   uint64_t pass;      /* of a copy: how often it has gone through that store */

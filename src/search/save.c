@@ -33,9 +33,13 @@ static const struct record_field rebuild_fields[] = {
 
 #define FIELD(...) RECORD_FIELD(struct search, __VA_ARGS__)
 static const struct record_field found_fields[] = {
-    FIELD("number", found.number, 0),        FIELD("action", found.event.action, 8),
-    FIELD("choice", found.event.choice, 12), FIELD("length", found.length, 16),
-    FIELD("order", found.order, 24),         FIELD("is_held", holds_error_node, RECORD_ADDED),
+    FIELD("number", found.number, 0),
+    FIELD("action", found.event.action, 8),
+    FIELD("choice", found.event.choice, 12),
+    FIELD("length", found.length, 16),
+    FIELD("order", found.order, 24),
+    FIELD("is_held", holds_error_node, RECORD_ADDED),
+    FIELD("copy_failed_in", migration.copy_failed_in, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -274,19 +278,18 @@ static bool serialize_store(const struct store_kind *kind, struct store *store,
   return true;
 }
 
-/* The target of a running migration. If it is not `sorted`, it may yet need that as a rescue.
- */
+/* The target of a running migration. */
 static bool serialize_target(struct search *s, struct sink *sink) {
   struct search_migration_state *m = &s->migration;
   if (!m->is_running)
     return true;
+  uint64_t has_reserve = m->reserve > 0 || m->regains_reserve;
   sink_pass_number(sink, &m->cursor);
   sink_pass_number(sink, &m->next_open);
-  if (!serialize_store(m->to.kind, m->to.store, sink))
-    return false;
-  if (sink_is_reading(sink) && !store_defers(m->to.kind))
-    search_hold_reserve(s);
-  return true;
+  sink_pass_number(sink, &has_reserve);
+  if (sink_is_reading(sink))
+    m->regains_reserve = has_reserve != 0;
+  return serialize_store(m->to.kind, m->to.store, sink);
 }
 
 bool search_serialize(struct search *s, struct sink *sink) {

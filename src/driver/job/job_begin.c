@@ -147,6 +147,10 @@ static void note_sorted(void *context, const struct search_options *search, uint
   fflush(o->messages);
 }
 
+static bool may_be_lossy(const struct job *job, const struct job_task *task) {
+  return job->plan->search.store.allow_lossy && !task->effort.is_lossless;
+}
+
 void job_connect(struct job *job, struct attempt *a) {
   struct search_options *search = &a->search;
   search->progress = show_progress;
@@ -157,7 +161,7 @@ void job_connect(struct job *job, struct attempt *a) {
     return;
   search->disk = disk_of(job->plan);
   search->store.may_sort = a->stage == PLAN_MAIN && !job->plan->o->is_for_spin &&
-                           !job->plan->search.store.allow_lossy;
+                           !may_be_lossy(job, tasks_of(&job->tasks, a));
   search->sorted = note_sorted;
 }
 
@@ -179,7 +183,7 @@ static struct profile *profile_of(const struct plan *plan, const struct job_requ
 bool job_allows_lossy(const struct job *job, const struct job_request *request) {
   const bool may_retry =
       job_may_use_one_thread(job, request) || job_has_more_ranks(job, request);
-  return job->plan->search.store.allow_lossy &&
+  return may_be_lossy(job, &job->tasks.at[request->task]) &&
          (!may_retry || checkpoint_is_pending(job->checkpoint));
 }
 

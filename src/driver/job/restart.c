@@ -73,13 +73,22 @@ static bool may_fit_without_tree(const struct plan *plan, const struct attempt *
          r->disk.peak / SEARCH_AMPLE_DISK < budget_limit(plan->loaded->budget);
 }
 
-/* True if more memory would have let it go on. A resumed search is not repeated for that, since
- * it can be resumed with a larger budget. */
+/* True if no lossy store could take the states, but `sorted` could without --allow-lossy. */
+static bool may_fit_exactly(const struct plan *plan, const struct attempt *a) {
+  struct search_options exact = a->search;
+  exact.store.allow_lossy = false;
+  return a->search.store.allow_lossy && a->result.ended_by == SEARCH_MEMORY &&
+         a->result.next_kind != NULL && a->stage == PLAN_MAIN && rules_may_sort(&exact) &&
+         exact.disk.folder != NULL && !plan->o->is_for_spin && plan->ranks == NULL &&
+         ts_external(plan->loaded->ts) == NULL;
+}
+
+/* True if more memory would have let it go on. */
 static bool needs_more_memory(const struct job *job, const struct job_request *request,
                               const struct attempt *a) {
   const struct search_result *r = &a->result;
   return r->limit == SEARCH_MEMORY && !request->is_tentative &&
-         a->search.checkpoint.resume == NULL && ts_external(job->plan->loaded->ts) == NULL &&
+         ts_external(job->plan->loaded->ts) == NULL &&
          !(r->stats.memory.is_sorted && r->disk.error != 0 && r->disk.peak > 0);
 }
 
@@ -88,11 +97,12 @@ static bool is_worthwhile(const struct job *job, uint64_t bytes) {
 }
 
 /* Suspended searches are freed long before memory runs out, and the symbolic engine is stopped,
- * unless the budget is small or one step takes most of it. */
+ * unless the budget is small or one step takes most of it. A checkpoint does not record this
+ * restart, so a chain of jobs would repeat it for ever. */
 static bool may_fit_alone(const struct job *job, const struct attempt *a) {
   const struct job_tasks *tasks = &job->tasks;
   const uint64_t of_sets = tasks->sets_budget != NULL ? budget_used_all(tasks->sets_budget) : 0;
-  return !job->settings.leads_alone &&
+  return !job->settings.leads_alone && a->search.checkpoint.resume == NULL &&
          (tasks_suspended_bytes(tasks) > 0 ||
           is_worthwhile(job, of_sets + variants_bytes(&job->variants) - a->variant->bytes));
 }
@@ -171,6 +181,8 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
     return RESTART_FULL_STORE;
   if (may_fit_one_thread(job, request, a))
     return RESTART_ONE_THREAD;
+  if (lacks_memory && may_fit_exactly(job->plan, a))
+    return RESTART_LOSSLESS;
   return lacks_memory && may_fit_unreduced(job, request, a) ? RESTART_UNREDUCED : RESTART_NONE;
 }
 
@@ -270,6 +282,13 @@ static void skip_tree(struct job *job, struct attempt *a) {
   keep_exhausted(job, a);
 }
 
+static void stay_lossless(struct job *job, struct job_task *task, struct attempt *a) {
+  task->effort.is_lossless = true;
+  job->settings.skips_tree = false;
+  note_restart(job, "with exact stores: the states did not fit into a lossy one");
+  keep_exhausted(job, a);
+}
+
 static void use_one_thread(struct job *job, struct job_task *task, struct attempt *a) {
   char how[80];
   snprintf(how, sizeof how, "on one thread: memory ran out with %u",
@@ -296,6 +315,7 @@ void restart_clear_memory(struct job *job) {
 static void lead_alone(struct job *job, const struct attempt *a, bool is_unreduced) {
   if (is_unreduced) {
     tasks_of(&job->tasks, a)->effort.is_unreduced = job->settings.is_unreduced = true;
+    job->settings.layout_size = job->variants.first.key.layout_size; /* probes may raise it */
     note_restart(job, "without reductions, whose data leave too little memory");
   }
   job->settings.leads_alone = true;
@@ -351,6 +371,9 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     return;
   case RESTART_WITHOUT_TREE:
     skip_tree(job, a);
+    return;
+  case RESTART_LOSSLESS:
+    stay_lossless(job, task, a);
     return;
   }
   /* No later search uses a variant that assumes a pilot's invariants or has too few process

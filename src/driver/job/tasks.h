@@ -39,6 +39,7 @@ struct job_effort {
   uint64_t is_shared;    /* 1: it was answered as a rider */
   uint64_t is_unaudited; /* 1: it was answered under --no-audit */
   uint64_t is_unreduced; /* 1: its reduced variant has left too little memory for its search */
+  uint64_t is_lossless;  /* 1: its searches do without --allow-lossy */
   uint64_t paths;        /* only in a checkpoint: those that follow its result */
 };
 

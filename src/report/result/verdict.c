@@ -426,7 +426,8 @@ static void print_inconclusive(const struct outcome *run, FILE *out) {
             search_limit_text(r->limit), (double)f->visited / (double)outcome_reached(f), n.at,
             plural);
   else if (r->limit != SEARCH_NO_LIMIT)
-    fprintf(out, "%s after %s%s state%s; no error so far", search_limit_text(r->limit),
+    fprintf(out, "%s after %s%s state%s; no error so far",
+            r->disk.has_lost_data ? "data on disk were lost" : search_limit_text(r->limit),
             about(f), n.at, plural);
   if (unchecked_matters(run)) {
     fputs(r->limit != SEARCH_NO_LIMIT ? "; " : "", out);

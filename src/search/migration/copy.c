@@ -161,7 +161,7 @@ static void abandon_copy(struct search *s) {
   struct migration_target *to = &s->migration.to;
   search_correct_estimate(s, to->kind, to->store);
   search_discard_target(to);
-  s->migration.refused = to->kind;
+  s->migration.copy_failed_in = budget_limit(s->budget);
 }
 
 void search_begin_copying(struct search *s, const struct store_kind *kind) {

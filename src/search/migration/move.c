@@ -25,7 +25,10 @@
 
 #include <string.h>
 
-enum { STATE_NANOSECONDS = 300 /* what the work clock is told of a state that migrates */ };
+enum {
+  STATE_NANOSECONDS = 300, /* what the work clock is told of a state that migrates */
+  LOADING_PART = 64        /* of the budget: what loading needs beyond what was saved */
+};
 
 /* ---- the rows in transit ---- */
 
@@ -84,6 +87,8 @@ static bool prepare(struct search *s, const struct store_kind *kind) {
     return true;
   if (!search_must_copy(s, kind))
     return search_prepare_drain(s, kind);
+  if (budget_limit(s->budget) <= s->migration.copy_failed_in)
+    return false;
   if (!search_may_copy(s, kind))
     (void)spill(s, true);
   return search_may_copy(s, kind);
@@ -220,13 +225,26 @@ void search_follow_to_sorted(struct search *s) {
     s->migration.due = store_by_name("sorted");
 }
 
+/* A copy that has nearly filled the budget goes on until it is done or abandoned, because a
+ * checkpoint of it would not load. Loading needs the reserve's memory too. */
+static void advance(struct search *s) {
+  struct search_migration_state *m = &s->migration;
+  if (m->regains_reserve)
+    search_hold_reserve(s);
+  m->regains_reserve = false;
+  do
+    run_slice(s, &(struct open_range){.rows = NULL});
+  while (m->is_running && search_must_copy(s, m->to.kind) &&
+         budget_left(s->budget) < budget_limit(s->budget) / LOADING_PART);
+}
+
 /* A failed allocation may have caused another migration since this one became due. */
 void search_advance_migration(struct search *s) {
   const struct open_range none = {.rows = NULL};
   const struct store_kind *due = s->migration.due;
   s->migration.due = NULL;
   if (s->migration.is_running) {
-    run_slice(s, &none);
+    advance(s);
     return;
   }
   if (due == NULL || search_is_decided(s) || (due != s->migration.next && !store_defers(due)))
