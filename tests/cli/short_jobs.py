@@ -92,6 +92,16 @@ def check_jobs_get_through_a_copy(t):
         expect_chain(t, "m.dve", [*words, "--memory", t.room(mib)], 0.4, ["tree", "automaton"], first=1)
 
 
+@large
+def check_a_drain_on_threads_loads_in_the_same_budget(t):
+    t.file("m.dve", GRID.replace("SIDE", "12"))
+    for mib in 9, 10:
+        words = ["--threads", "8", "--memory", t.room(mib)]
+        answers = chain(t, "m.dve", words, 0.1, 1)
+        assert any("on their way" in answer["reason"] for answer in answers), mib
+        assert answers[-1]["states"]["stored"] > answers[-2]["states"]["stored"] > 0, mib
+
+
 # ---- the table of combinations ----
 
 RING = """byte a[3];

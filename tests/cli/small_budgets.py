@@ -59,5 +59,13 @@ def check_a_lossy_store_follows_after_a_wrong_estimate(t):
     assert "again without the store tree" in done.stderr and "no error in 150,003 states" in done.stdout, done
 
 
+@large
+def check_the_disk_follows_where_no_lossy_store_fits(t):
+    """The queue would have to hold whole states."""
+    model = t.file("m.pml", "byte a[60]; active [9] proctype P() { a[_pid]++; a[_pid + 20]++; a[_pid + 40]++ }")
+    done = t.run("check", model, "--memory", t.room(3), "--allow-lossy", "--plan", "none")
+    assert "again with exact stores" in done.stderr and "349,525 states (exact)" in done.stdout, done
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -312,10 +312,16 @@ void restart_clear_memory(struct job *job) {
   budget_trim();
 }
 
+/* Probes go deep, so they may have needed more process slots than the leader will. */
+void restart_without_reductions(struct job *job) {
+  job->settings.is_unreduced = true;
+  job->settings.layout_size = job->variants.first.key.layout_size;
+}
+
 static void lead_alone(struct job *job, const struct attempt *a, bool is_unreduced) {
   if (is_unreduced) {
-    tasks_of(&job->tasks, a)->effort.is_unreduced = job->settings.is_unreduced = true;
-    job->settings.layout_size = job->variants.first.key.layout_size; /* probes may raise it */
+    tasks_of(&job->tasks, a)->effort.is_unreduced = true;
+    restart_without_reductions(job);
     note_restart(job, "without reductions, whose data leave too little memory");
   }
   job->settings.leads_alone = true;

@@ -35,6 +35,8 @@ enum restart {
 bool restart_wants_threads(const struct job_tasks *, const struct search_stats *,
                            uint64_t work);
 
+/* Makes the next searches use the model as --plan none would. */
+void restart_without_reductions(struct job *);
 /* For settings.leads_alone: frees the suspended searches for good, and the variants that no
  * finished task needs. */
 void restart_clear_memory(struct job *);

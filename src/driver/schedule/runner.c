@@ -4,6 +4,7 @@
 
 #include "driver/checkpoint/resume.h"
 #include "driver/job/job_file.h"
+#include "driver/job/restart.h"
 #include "driver/job/sharing.h"
 #include "driver/job/state.h"
 #include "driver/plan/threads.h"
@@ -34,7 +35,7 @@ static void lead_or_fall_back(struct scheduler *sched, uint32_t task, double sec
   sched->tasks->at[task].failure = NULL;
   sched->stop->ended_by = stop_reason(sched->stop);
   if (!sched->stop->is_refused && sched->stop->ended_by == SEARCH_NO_LIMIT) {
-    settings->is_unreduced = true;
+    restart_without_reductions(sched->job);
     schedule_lead(sched, task, seconds);
   } else if (sched->checkpoint->write != NULL) {
     sched->tasks->at[task].effort.first = 0;
