@@ -70,7 +70,8 @@ static bool open_file(struct disk_file *f) {
   struct statvfs space;
   if (!create_file(f) || fstatvfs(f->fd, &space) != 0)
     return fail(d, errno);
-  const uint64_t share = (uint64_t)space.f_bavail * space.f_frsize / (d->parts > 0 ? d->parts : 1);
+  const uint64_t share =
+      (uint64_t)space.f_bavail * space.f_frsize / (d->parts > 0 ? d->parts : 1);
   if (d->limit == 0)
     d->limit = d->cap > 0 && d->cap < share / 2 ? d->cap : share / 2;
   d->room = bits_min(bits_min(d->limit, d->used + share), max_file_bytes());
@@ -110,7 +111,8 @@ bool disk_extend(struct disk_file *f, size_t bytes) {
   return true;
 }
 
-bool disk_write_raw(const struct disk_file *f, uint64_t offset, const void *from, size_t bytes) {
+bool disk_write_raw(const struct disk_file *f, uint64_t offset, const void *from,
+                    size_t bytes) {
   for (size_t done = 0; done < bytes;) {
     const ssize_t n =
         pwrite(f->fd, (const char *)from + done, portion(bytes - done), (off_t)(offset + done));

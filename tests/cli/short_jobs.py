@@ -26,7 +26,7 @@ def job(t, *words):
 
 
 def chain(t, model, words, seconds, moves):
-    """The answers of jobs of this length, each of which resumes the last. After so many migrations, one does the rest."""
+    """The answers of jobs of this length, each resuming the last. After so many migrations, one does the rest."""
     (t.folder / "saved").unlink(missing_ok=True)
     answers = [job(t, model, *words, "--checkpoint", "saved,0.000001", "--max-visits", "50")]
     resume = [model, *words, "--checkpoint", "saved", "--resume", "saved"]
@@ -105,7 +105,8 @@ def check_a_drain_on_threads_loads_in_the_same_budget(t):
 # ---- the table of combinations ----
 
 RING = """byte a[3];
-active [3] proctype P() { byte own; do :: a[_pid] = (a[_pid] + 1) % 3; own = 1 - own; assert(a[0] + a[1] + a[2] < 7) od }
+active [3] proctype P() { byte own; do :: a[_pid] = (a[_pid] + 1) % 3; own = 1 - own;
+  assert(a[0] + a[1] + a[2] < 7) od }
 ltl moves { [] <> (a[0] < 3) }
 """
 METHODS = [["--order " + order for order in ("bfs", "dfs", "bbfs:20", "alt:2,3", "best:a[0]", "random")] + [""],

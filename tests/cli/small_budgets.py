@@ -32,7 +32,7 @@ def expect_as_far(t, searches, rooms, seconds):
         if ends_by_memory(planned):
             plain = t.check(*limits, "--plan", "none", status=3)
             assert ends_by_memory(plain), (limits, planned["reason"], plain["reason"])
-            assert planned["states"]["stored"] > 0.9 * plain["states"]["stored"], (limits, planned["reason"], plain["reason"])
+            assert planned["states"]["stored"] > 0.9 * plain["states"]["stored"], (limits, planned["reason"])
             exhausted += 1
     return exhausted
 

@@ -4,9 +4,9 @@ if system_layer == 'auto'
 endif
 system_sources = files('libc.c', system_layer + '.c')
 if is_browser
-  system_sources += files('wasm.c')
+  system_sources += files('wasm.c', 'no_symbols.c')
 else
-  system_sources += files(is_macos ? ['macho.c'] : ['elf.c', 'elf_endings.c', 'elf_loaded.c'])
+  system_sources += files(is_macos ? ['macho.c', 'no_symbols.c'] : ['elf.c', 'elf_endings.c', 'elf_loaded.c'])
   system_sources += files(system_layer + '_machine.c', 'gmp_big.c')
 endif
 is_stable = system_layer == 'linux' and cc.has_header('gnu/libc-version.h')

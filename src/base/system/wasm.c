@@ -115,35 +115,6 @@ void *object_open_library(const char *name, const char *version, int mode) {
   return NULL;
 }
 
-int object_own_names_flag(void) {
-  return 0;
-}
-
-bool object_bind(void *handle) {
-  (void)handle;
-  return true;
-}
-
-const void *object_substitute(const char *name) {
-  (void)name;
-  return NULL;
-}
-
-void object_substitute_in(void *memory, size_t bytes) {
-  (void)memory, (void)bytes;
-}
-
-size_t object_variable_at(const void *address, uintptr_t *begin, char *name, size_t size) {
-  (void)address, (void)begin, (void)name, (void)size;
-  return 0;
-}
-
-bool object_imports(void *handle, object_name *report, void *context,
-                    struct object_traits *traits) {
-  (void)handle, (void)report, (void)context, (void)traits;
-  return false;
-}
-
 void object_variables(const void *symbol, object_region *report, void *context) {
   (void)symbol, (void)report, (void)context;
 }

@@ -51,7 +51,8 @@ bool blocks_open(struct blocks *b) {
 }
 
 void blocks_close(struct blocks *b) {
-  assert(ZSTD_sizeof_CCtx(b->compressor) + ZSTD_sizeof_DCtx(b->decompressor) <= context_bytes());
+  assert(ZSTD_sizeof_CCtx(b->compressor) + ZSTD_sizeof_DCtx(b->decompressor) <=
+         context_bytes());
   ZSTD_freeCCtx(b->compressor);
   ZSTD_freeDCtx(b->decompressor);
   if (b->stored != NULL)
@@ -67,7 +68,8 @@ static uint8_t *stored_body(const struct blocks *b, const struct block_header *h
 static uint64_t header_checksum(const struct blocks *b, struct block_place place,
                                 const struct block_header *h) {
   return disk_checksum(b->stored + sizeof h->checksum,
-                       sizeof *h - sizeof h->checksum + h->last_size, place.serial, place.offset);
+                       sizeof *h - sizeof h->checksum + h->last_size, place.serial,
+                       place.offset);
 }
 
 /* It needs no place, since the header's checksum covers it. */
