@@ -134,6 +134,7 @@ static bool take_open(void *transfer, const uint8_t *row, uint32_t length) {
 /* The row of the state with this number, which is one of the last new ones in the range. */
 static uint32_t row_of(const struct search *s, const struct open_range *range,
                        uint64_t number) {
+  assert(range->rows != NULL);
   uint32_t i = range->to;
   for (uint64_t later = s->worker->found - number; later > 0; later -= range->rows->answer[i]) {
     assert(i > range->from);

@@ -1,0 +1,1 @@
+#define FORBIDDEN 9999
