@@ -150,7 +150,8 @@ static bool transfer_links(struct transfer *t, const struct open_range *range) {
     return true;
   bool fine = s->is_partition ? w->overrides.hand_over_links(w, take_link, t)
                               : path_source_hand_over(s, take_link, t);
-  while (fine && t->n_links < w->found) {
+  assert(!fine || range->rows != NULL || t->n_links >= w->found);
+  while (fine && range->rows != NULL && t->n_links < w->found) {
     const uint32_t i = row_of(s, range, t->n_links);
     fine = take_link(
         t, (struct store_link){range->rows->pred[i], range->rows->batch.edge[i].event});
