@@ -30,15 +30,15 @@ void trial_files_end(void) {
 FILE *trial_files_open(const char *path, const char *mode) {
   if (!trial.is_on)
     return fopen(path, mode);
-  const bool writes = strpbrk(mode, "wa+") != NULL;
+  const bool writes = *mode != 'r';
   struct stat info;
-  if (trial.n_open == MAX_OPEN ||
+  if (trial.n_open == MAX_OPEN || strchr(mode, '+') != NULL ||
       (!writes && stat(path, &info) == 0 && !S_ISREG(info.st_mode))) {
     trial.has_failed = true;
     errno = EMFILE;
     return NULL;
   }
-  FILE *file = fopen(writes ? "/dev/null" : path, mode);
+  FILE *file = writes ? fopen("/dev/null", "w") : fopen(path, mode);
   if (file != NULL)
     trial.open[trial.n_open++] = file;
   return file;

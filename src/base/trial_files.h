@@ -2,7 +2,8 @@
  *
  * User code calls the last two functions in place of fopen() and fclose() (system/object.h).
  * During a trial on the calling thread, what it writes is discarded, and it can read only
- * regular files. Otherwise they behave as the C library's.
+ * regular files that it does not open for writing too. Otherwise they behave as the C
+ * library's.
  */
 #ifndef CAIRN_BASE_TRIAL_FILES_H
 #define CAIRN_BASE_TRIAL_FILES_H

@@ -20,7 +20,7 @@ ENDINGS = ["exit(0)", "_exit(0)", "_Exit(0)", "quick_exit(0)", "abort()", 'err(0
            "syscall(SYS_exit, 0)", 'execl("/bin/true", "true", (char *)0)', 'execlp("true", "true", (char *)0)',
            f'execv("/bin/true", {WORDS})', f'execvp("true", {WORDS})', f'execve("/bin/true", {WORDS}, 0)',
            "daemon(1, 1)", "raise(SIGTERM)", "raise(SIGPIPE)", "kill(getpid(), SIGINT)",
-           "pthread_kill(pthread_self(), SIGUSR1)", "stop(0)"]
+           "pthread_kill(pthread_self(), SIGUSR1)", "sigqueue(getpid(), SIGTERM, (union sigval){0})", "stop(0)"]
 ENDED = "calls exit or abort"
 NO_VERDICT = "ends the process, so there is no verdict"
 

@@ -113,7 +113,8 @@ def check_files_and_locks_do_not_hide_it(t):
     holds(t, 'c_decl { FILE *f; }\ninit { c_code { f = fopen("log", "w"); }; do :: c_code { fputs("y", f); }'
           " :: break od; c_code { fclose(f); } }")
     assert (t.folder / "log").read_text() == "y"
-    assert "(not tested)" in holds(t, TILLS % ("int sold;", 'remove("log"); sold++', "1")).stdout
+    for work in 'fclose(fopen("log", "r+")); sold++', 'remove("log"); sold++':
+        assert "(not tested)" in holds(t, TILLS % ("int sold;", work, "1")).stdout
 
 
 @large

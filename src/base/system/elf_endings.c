@@ -114,7 +114,8 @@ static bool is_in_cairn(const void *function) {
 }
 
 /* Cairn catches or ignores some signals that would end another program. The guard's own
- * handlers, which have SA_SIGINFO, need no help. */
+ * handlers, which have SA_SIGINFO, need no help. A blocked signal counts too, since Cairn's
+ * threads block them. */
 static void note_signal(pid_t to, int number) {
   struct sigaction now;
   if ((to != 0 && to != getpid()) || sigaction(number, NULL, &now) != 0 ||
@@ -133,6 +134,11 @@ static int on_raise(int number) {
 static int on_kill(pid_t to, int number) {
   note_signal(to, number);
   return kill(to, number);
+}
+
+static int on_sigqueue(pid_t to, int number, union sigval value) {
+  note_signal(to, number);
+  return sigqueue(to, number, value);
 }
 
 static int on_pthread_kill(pthread_t thread, int number) {
@@ -171,6 +177,7 @@ static const struct {
     BY("syscall", on_syscall),
     BY("raise", on_raise),
     BY("kill", on_kill),
+    BY("sigqueue", on_sigqueue),
     BY("pthread_kill", on_pthread_kill),
     BY("vfork", fork),
     BY("fopen", trial_files_open),

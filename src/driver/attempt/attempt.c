@@ -385,7 +385,6 @@ bool attempt_judge(struct attempt *a) {
   outcome->result = &a->result;
   outcome->search = &a->search;
   outcome->external = ts_external(l->ts) == NULL ? NULL : ts_external(l->ts)->name;
-  outcome->is_c_untested = outcome->external != NULL && !ts_external(l->ts)->allows_trials;
   outcome->has_changed_c_memory = ts_watched_has_changed(l->ts);
   outcome->has_unmatched = l->ts->stateful != NULL;
   a->search.fairness = plan->search.fairness; /* what holds on all runs holds on fair ones */
@@ -410,6 +409,7 @@ bool attempt_judge(struct attempt *a) {
     outcome->reason = plan_omission(plan);
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL && !plan->o->is_for_spin)
     outcome->reason = test_dependence(a);
+  outcome->is_c_untested = outcome->external != NULL && !ts_external(l->ts)->allows_trials;
   observers_report(&a->observers, a->task, l, outcome);
   if (outcome->reason == NULL && a->result.error.kind >= SEARCH_UNBOUNDED)
     outcome->reason = flaws_replay(l, &a->result);

@@ -101,8 +101,11 @@ static bool confirm(struct job *job, struct attempt *a) {
 }
 
 /* The main search is reported even if a plain one, whose events are cheaper, has done more
- * work. */
+ * work. So is one that has started again for memory, and was stopped with more to do. */
 static bool supersedes(const struct attempt *a, const struct attempt *kept) {
+  if (kept->is_repeated && a->stage == PLAN_MAIN && a->result.work > 0 &&
+      (a->result.limit == SEARCH_TIME || a->result.limit == SEARCH_INTERRUPTED))
+    return true;
   if (a->stage != kept->stage && a->plan->queries.n == 0 && a->result.work > 0 &&
       kept->result.work > 0)
     return a->stage == PLAN_MAIN;

@@ -328,10 +328,18 @@ static void lead_alone(struct job *job, const struct attempt *a, bool is_unreduc
   checkpoint_note_exhausted(job->checkpoint, &a->search);
 }
 
+/* No later search uses a variant that assumes a pilot's invariants or has too few process
+ * slots. */
+static void drop_attempt(struct job *job, struct attempt *a) {
+  if (loaded_is_compiled(a->variant->loaded) &&
+      (a->variant->assumed != NULL || a->result.limit == SEARCH_PROCESS_SLOTS))
+    variants_retire(&job->variants, a->variant);
+  tasks_drop(&job->tasks, a);
+}
+
 void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   assert(reason != RESTART_NONE);
   assert(a == job->tasks.active);
-  const struct loaded *l = a->variant->loaded;
   struct job_task *task = tasks_of(&job->tasks, a);
   switch (reason) {
   case RESTART_NONE:
@@ -352,7 +360,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     task->effort.has_cycle = true;
     break;
   case RESTART_PROCESS_SLOTS:
-    raise_layout_size(&job->settings, native_more_slots(l->model));
+    raise_layout_size(&job->settings, native_more_slots(a->variant->loaded->model));
     break;
   case RESTART_UNMERGED:
     stop_merging(job, a);
@@ -382,10 +390,5 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     stay_lossless(job, task, a);
     return;
   }
-  /* No later search uses a variant that assumes a pilot's invariants or has too few process
-   * slots. */
-  if (loaded_is_compiled(l) &&
-      (a->variant->assumed != NULL || a->result.limit == SEARCH_PROCESS_SLOTS))
-    variants_retire(&job->variants, a->variant);
-  tasks_drop(&job->tasks, a);
+  drop_attempt(job, a);
 }

@@ -51,11 +51,12 @@ static void add_included(struct headers *h, const struct source *source, const c
     is_found = add_beside(h, arena_printf(h->arena, "%s/", h->folder[i]), name);
 }
 
-/* Adds each word with a dot, up to the end of the line, that names a file. */
+/* Adds each file that a word names, up to the end of the line. The word must have a dot, or be
+ * quoted. */
 static void add_mentioned(struct headers *h, const struct source *source, const char *at) {
   while (*at != '\0' && *at != '\n') {
     const size_t n = strcspn(at, " \t\r\n\"<>(),=");
-    if (memchr(at, '.', n) != NULL)
+    if (memchr(at, '.', n) != NULL || (n > 0 && (at[n] == '"' || at[n] == '>')))
       add_included(h, source, arena_text(h->arena, at, n), true, false);
     at += n > 0 ? n : 1;
   }

@@ -247,6 +247,8 @@ static void walk(struct walker *w, uint32_t max_length, uint64_t max_work) {
   while (n < max_length && w->work < max_work && !is_over(w) && step(w) &&
          !trial_files_have_failed())
     n++;
+  if (w->memory->external != NULL && trial_files_have_failed())
+    w->memory->external->allows_trials = false;
   trial_files_end();
   if (n == TRIAL_LENGTH)
     note_busy(w, (double)(w->memory->n_statements - before) / n);
