@@ -193,6 +193,8 @@ static void test_verdicts(void **state) {
                  "inconclusive: the memory budget was reached after 0 states; no error "
                  "so far; there was no room to move the states to the store compact");
   spent.migration_failed = true;
+  spent.ended_by = SEARCH_MEMORY;
+  spent.next_kind = &tree;
   expect_verdict(&ended, 3,
                  "inconclusive: the memory budget was reached after 0 states; no error "
                  "so far; states were on their way to the store tree, and not all");
