@@ -5,6 +5,9 @@
  */
 #include "search/stack/pile.h"
 
+/* A segment takes at most this part of the budget, or its unused end would starve the store. */
+enum { SEGMENT_PART = 64 };
+
 void pile_init(struct pile *pile, struct budget *budget) {
   *pile = (struct pile){.budget = budget};
 }
@@ -37,7 +40,8 @@ static bool grow_table(struct pile *pile) {
 static bool make_segment(struct pile *pile, uint32_t which, size_t bytes) {
   const size_t first = (size_t)64 << 10, most = (size_t)8 << 20;
   size_t want = which < 8 ? first << which : most;
-  want = want > most ? most : want;
+  while (want > most || (want > first && want > budget_limit(pile->budget) / SEGMENT_PART))
+    want /= 2;
   while (want < bytes)
     want *= 2;
   if (which == pile->n && !grow_table(pile))
