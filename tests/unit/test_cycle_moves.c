@@ -99,6 +99,7 @@ static void judge(const struct search_result *r) {
   const bool want = world.want.error.kind == SEARCH_ACCEPTANCE;
   assert_null(r->internal_error);
   assert_true(want || !found);
+  assert_true(!r->has_drained || r->n_migrations > 0 || r->migration_failed);
   if (!partial && r->stats.memory.store.omissions < 1e-6)
     assert_int_equal(found, want);
   if (r->verdict == SEARCH_VERIFIED) {
