@@ -26,7 +26,7 @@
 #include <string.h>
 
 enum {
-  STATE_NANOSECONDS = 300, /* what the work clock is told of a state that migrates */
+  STATE_NANOSECONDS = 300, /* charged to the work clock for each migrated state */
   LOADING_PART = 64        /* of the budget: what loading needs beyond what was saved */
 };
 
