@@ -13,7 +13,8 @@
 #include <sys/ioctl.h>
 #include <unistd.h>
 
-#define MIN_COLUMNS 20u
+#define MIN_COLUMNS  20u
+#define DEFAULT_ROWS 24u
 
 static int file_of(FILE *stream) {
   return stream == stdout ? STDOUT_FILENO : stream == stderr ? STDERR_FILENO : fileno(stream);
@@ -36,10 +37,34 @@ uint32_t terminal_columns(FILE *stream) {
   return size.ws_col;
 }
 
+uint32_t terminal_rows(FILE *stream) {
+  const char *given = getenv("LINES");
+  const unsigned long n = given == NULL ? 0 : strtoul(given, NULL, 10);
+  struct winsize size;
+  if (n > 0 && n < 100000)
+    return (uint32_t)n;
+  return ioctl(file_of(stream), TIOCGWINSZ, &size) == 0 && size.ws_row > 0 ? size.ws_row
+                                                                           : DEFAULT_ROWS;
+}
+
 /* ---- folding ---- */
 
-static bool put(const struct terminal_fold *fold, const char *text, size_t n) {
-  while (n > 0) {
+static uint32_t width_of(const char *text, size_t n);
+
+/* The text is a newline, or has none. The terminal breaks a line that is still too long. */
+static void count(struct terminal_fold *fold, const char *text, size_t n) {
+  if (n == 1 && *text == '\n') {
+    fold->row += fold->column == 0 ? 1 : (fold->column + fold->columns - 1) / fold->columns;
+    fold->column = 0;
+  } else {
+    fold->column += width_of(text, n);
+  }
+}
+
+static bool put(struct terminal_fold *fold, const char *text, size_t n) {
+  if (fold->to < 0)
+    count(fold, text, n);
+  while (n > 0 && fold->to >= 0) {
     const ssize_t written = write(fold->to, text, n);
     if (written < 0 && errno != EINTR)
       return false;
@@ -51,7 +76,7 @@ static bool put(const struct terminal_fold *fold, const char *text, size_t n) {
   return true;
 }
 
-static bool put_blanks(const struct terminal_fold *fold, uint32_t n) {
+static bool put_blanks(struct terminal_fold *fold, uint32_t n) {
   for (; n > 0; n--)
     if (!put(fold, " ", 1))
       return false;
@@ -111,7 +136,7 @@ static uint32_t hanging(const struct terminal_fold *fold, const char *text, size
 }
 
 /* Writes a line, given without its newline, breaking it between words. */
-static bool put_folded(const struct terminal_fold *fold, const char *text, size_t n) {
+static bool put_folded(struct terminal_fold *fold, const char *text, size_t n) {
   const uint32_t indent = hanging(fold, text, n);
   uint32_t column = 0;
   for (size_t i = 0; i < n;) {
@@ -176,4 +201,10 @@ void terminal_fold(struct terminal_fold *fold, FILE *stream, uint32_t columns) {
       (struct terminal_fold){.filter = {fold_write}, .to = file_of(stream), .columns = columns};
   fflush(stream);
   system_filter_stream(stream, &fold->filter);
+}
+
+uint32_t terminal_height(const char *text, size_t n, uint32_t columns) {
+  struct terminal_fold fold = {.to = -1, .columns = columns};
+  fold_write(&fold, text, n);
+  return fold.row;
 }

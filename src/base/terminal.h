@@ -17,6 +17,9 @@
  * terminal_fold() that has replaced stdout or stderr. */
 uint32_t terminal_columns(FILE *);
 
+/* The height of the stream's terminal, or 24 if that is unknown. LINES takes precedence. */
+uint32_t terminal_rows(FILE *);
+
 /* True if the stream goes to a terminal. Works for the same streams. */
 bool terminal_is(FILE *);
 
@@ -25,11 +28,12 @@ bool terminal_is(FILE *);
 
 struct terminal_fold {
   struct system_filter filter; /* must be first */
-  int to;
+  int to;                      /* or -1, to count the rows instead of writing them */
   uint32_t columns;
-  bool after_colon; /* the previous line ended in a colon */
-  bool is_begun;    /* part of this line has already been written */
-  bool has_status;  /* that part is a status line */
+  uint32_t row, column; /* that the counting has reached */
+  bool after_colon;     /* the previous line ended in a colon */
+  bool is_begun;        /* part of this line has already been written */
+  bool has_status;      /* that part is a status line */
 };
 
 /* Replaces stdout or stderr by a stream that wraps lines at `columns`, if the C library can.
@@ -38,5 +42,8 @@ struct terminal_fold {
  * are a line that follows one ending in a colon (it is meant to be copied), a line that was
  * partly flushed, and overlong words. */
 void terminal_fold(struct terminal_fold *, FILE *, uint32_t columns);
+
+/* The rows that these whole lines take when such a stream writes them. */
+uint32_t terminal_height(const char *text, size_t n, uint32_t columns);
 
 #endif

@@ -483,11 +483,13 @@ const struct driver_result *driver_result(const struct driver *d) {
 void driver_print(struct driver *d, FILE *out) {
   const struct guard_stop outer =
       guard_stop_by((struct guard_stop){.must_stop = is_time_up, .context = d});
-  if (d->outcome->verdict != OUTCOME_REJECTED) {
+  const struct attempt *shown = d->summary.shown;
+  if (d->outcome->verdict != OUTCOME_REJECTED)
     print_report(&d->loaded, d->outcome,
-                 d->summary.shown == NULL ? NULL : &d->summary.shown->rerun, out);
-    expected_print(d->outcome, loaded_color(d->loaded.o, out), out);
-  }
+                 shown == NULL                 ? NULL
+                 : shown->rerun.loaded != NULL ? &shown->rerun
+                                               : &d->rerun,
+                 out);
   guard_stop_by(outer);
 }
 

@@ -14,7 +14,7 @@ driver_lib = static_library('driver', files(
   'methods/methods.c', 'methods/pilot.c', 'methods/reductions.c',
   'nets/answers.c', 'nets/audits.c', 'nets/flaws.c', 'nets/observers.c', 'nets/queries.c',
   'nets/shortcuts.c', 'nets/soundness.c', 'nets/net_plan.c', 'nets/visitor.c', 'nets/widen.c',
-  'output/outputs.c', 'output/print.c', 'output/rerun.c', 'output/target.c',
+  'output/outputs.c', 'output/print.c', 'output/rerun.c', 'output/screen.c', 'output/target.c',
   'plan/expect.c', 'plan/external.c', 'plan/plan.c', 'plan/stages.c', 'plan/threads.c',
   'schedule/activities.c', 'schedule/beside.c', 'schedule/bounded.c', 'schedule/cores.c', 'schedule/cpu.c',
   'schedule/plain.c', 'schedule/probes.c', 'schedule/rounds.c', 'schedule/runner.c', 'schedule/slices.c',

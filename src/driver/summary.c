@@ -7,6 +7,7 @@
 #include "driver/plan/scale.h"
 
 #include "report/result/symmetry.h"
+#include "report/trail/cycle.h"
 #include "search/frontier/frontier.h"
 
 #include <string.h>
@@ -92,19 +93,83 @@ static int severity(const struct attempt *a) {
                                                   : 0;
 }
 
-/* Chooses the first counterexample found, else the first goal that is not reachable, else the
- * first inconclusive attempt, else the first task's. */
-static struct attempt *choose_shown(const struct job_tasks *tasks) {
-  struct attempt *shown = tasks->violation;
-  if (shown == NULL && plan_is_for_queries(tasks->plan, tasks->plan->task) &&
-      tasks->at[0].attempt != NULL)
+/* The weakest fairness that excludes the attempt's lasso. SEARCH_UNFAIR also if that is
+ * unknown. */
+static enum search_fairness excluded_by(const struct loaded *l, const struct attempt *a) {
+  volatile enum search_fairness fairness = SEARCH_UNFAIR;
+  jmp_buf out_of_memory;
+  if (!attempt_has_trail(a) || a->result.error.kind == SEARCH_UNBOUNDED)
+    return SEARCH_UNFAIR;
+  if (setjmp(out_of_memory) == 0) {
+    struct cycle cycle;
+    arena_guard(l->arena, &out_of_memory);
+    if (cycle_analyse(a->system.base, &a->result.error.trail, l->budget, l->arena, true,
+                      &cycle))
+      fairness = cycle.excluded_by;
+  }
+  arena_guard(l->arena, NULL);
+  return fairness;
+}
+
+/* Violations by how much they tell the reader, the most useful first. */
+enum usefulness { FAILED_STEP, BAD_STATE, FAIR_LASSO, WEAKLY_FAIR_LASSO, UNFAIR_LASSO };
+
+static enum usefulness usefulness_of(const struct outcome_claim *c) {
+  if (c->error == SEARCH_ASSERTION || c->error == SEARCH_MODEL_ERROR ||
+      c->error == SEARCH_EXCLUSIVE)
+    return FAILED_STEP;
+  if (c->error != SEARCH_ACCEPTANCE && c->error != SEARCH_NONPROGRESS)
+    return BAD_STATE;
+  return c->excluded_by == SEARCH_WEAK     ? UNFAIR_LASSO
+         : c->excluded_by == SEARCH_STRONG ? WEAKLY_FAIR_LASSO
+                                           : FAIR_LASSO;
+}
+
+/* The most useful violation, and of equally useful ones the first that was found. The errors
+ * that answer queries are no violations, so they have no order. */
+static struct attempt *choose_violation(struct summary *s, const struct job_tasks *tasks) {
+  const struct plan *plan = tasks->plan;
+  const struct job_task *best = NULL;
+  enum usefulness best_use = UNFAIR_LASSO;
+  uint32_t n_violations = 0;
+  for (uint32_t i = 0; i < s->n_answers; i++)
+    n_violations += s->answer[i].error != SEARCH_NO_ERROR ? 1 : 0;
+  for (uint32_t i = 0, k = 0; i < plan->n_tasks && n_violations > 1 && plan->queries.n == 0;
+       i++) {
+    const struct job_task *task = &tasks->at[i];
+    struct outcome_claim *answer = is_reported(tasks, i) ? &s->answer[k++] : NULL;
+    if (answer == NULL || !task->is_done || !attempt_has_error(task->attempt))
+      continue;
+    answer->excluded_by = excluded_by(plan->loaded, task->attempt);
+    const enum usefulness use = usefulness_of(answer);
+    if (best == NULL || use < best_use || (use == best_use && task->rank < best->rank)) {
+      best = task;
+      best_use = use;
+    }
+  }
+  return best != NULL ? best->attempt : tasks->violation;
+}
+
+/* Chooses a counterexample, else the first goal that is not reachable, else the first
+ * inconclusive attempt, else the first task's. */
+static struct attempt *choose_shown(struct summary *s, const struct job_tasks *tasks) {
+  struct attempt *shown = NULL;
+  if (tasks->violation != NULL)
+    return choose_violation(s, tasks);
+  if (plan_is_for_queries(tasks->plan, tasks->plan->task) && tasks->at[0].attempt != NULL)
     return tasks->at[0].attempt;
-  for (uint32_t i = 0; i < tasks->plan->n_tasks && tasks->violation == NULL; i++) {
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
     struct attempt *a = is_reported(tasks, i) ? tasks->at[i].attempt : NULL;
     if (a != NULL && (shown == NULL || severity(a) > severity(shown)))
       shown = a;
   }
   return shown;
+}
+
+static void mark_shown(struct summary *s, const struct job_tasks *tasks) {
+  for (uint32_t i = 0, k = 0; i < tasks->plan->n_tasks; i++)
+    if (is_reported(tasks, i))
+      s->answer[k++].is_shown = s->shown != NULL && tasks->at[i].attempt == s->shown;
 }
 
 static bool is_cut(const struct attempt *a) {
@@ -252,7 +317,8 @@ void summary_make(struct summary *s, struct job *job, const struct job_sets *set
   struct plan *plan = job->plan;
   const struct checkpoint *c = job->checkpoint;
   answer_all(s, job, sets);
-  s->shown = choose_shown(&job->tasks);
+  s->shown = choose_shown(s, &job->tasks);
+  mark_shown(s, &job->tasks);
   struct outcome *outcome = s->shown == NULL ? &job->blank : &s->shown->outcome;
   if (s->shown == NULL || plan->queries.n == 0)
     record_unsearched(job, outcome);

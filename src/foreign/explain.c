@@ -81,7 +81,12 @@ static void gather(const struct explain_call *t, struct arena *arena, struct ts_
     last->is_at_end |= entry->is_at_end;
     if (*entry->statement == '\0' && *entry->needs == '\0')
       continue;
-    *need++ = (struct ts_blocked){entry->statement, entry->needs, position, NULL};
+    *need++ = (struct ts_blocked){
+        .statement = entry->statement,
+        .reason = entry->needs,
+        .sentence =
+            *entry->needs == '\0' ? "" : arena_printf(arena, "it needs %s", entry->needs),
+        .position = position};
     last->n_blocked++;
   }
   if (last != NULL)

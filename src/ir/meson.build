@@ -9,6 +9,7 @@ ir_sources = [
   'deps/static_access.c', 'deps/step_accesses.c', 'deps/steps.c',
   'explain/channel_wait.c', 'explain/evaluate.c', 'explain/execute.c', 'explain/explain.c',
   'explain/growth.c', 'explain/failing.c', 'explain/marks.c', 'explain/reason.c',
+  'explain/sentence.c',
   'layout/channels.c', 'layout/frames.c', 'layout/globals.c', 'layout/instance_constants.c',
   'layout/largest.c', 'layout/layout.c', 'layout/process_slots.c', 'layout/spawn_bounds.c', 'layout/spawn_walk.c',
   'model/actions.c', 'model/atomic.c', 'model/expr_text.c', 'model/features.c', 'model/operators.c',

@@ -103,6 +103,8 @@ struct ir_edge {
   bool has_arguments; /* `shown` is the span's text with an inline's arguments */
   uint8_t role;       /* this and the next: as in struct ts_mover */
   uint16_t n_entered;
+  const struct ir_expr
+      *selected;              /* for reports: the variable of a ts_mover.is_select, or NULL */
   const char *shown;          /* the statement's text if that is not the span's, or NULL */
   const char *key;            /* as in struct ts_mover */
   const struct ts_call *call; /* likewise */

@@ -57,36 +57,48 @@ static const char *limit_text(const struct net *net, uint32_t t, const struct ne
              : arena_printf(arena, "fewer than %u tokens in %s", arc->weight, place->name);
 }
 
-/* Describes the places that disable transition t. */
-static const char *blocking_text(const struct net_explainer *m, uint32_t t,
-                                 const uint8_t *state, struct arena *arena) {
-  const struct net_arcs *in = &m->net->in;
-  const char *text = "";
-  uint32_t n = 0, more = 0;
-  for (uint32_t i = in->start[t]; i < in->start[t + 1]; i++) {
-    const uint32_t has = net_tokens(m->layout, in->at[i].place, state);
-    const uint32_t weight = in->at[i].weight;
-    if (has >= weight)
-      continue;
-    if (n++ >= EXPLAIN_PLACES)
-      more++;
-    else
-      text =
-          arena_printf(arena, "%s%s%u token%s in %s, has %u", text, n > 1 ? "; " : "", weight,
-                       weight == 1 ? "" : "s", m->net->place[in->at[i].place].name, has);
+/* The places that disable a transition, as `reason` and `sentence` of struct ts_blocked. */
+struct blocking {
+  struct arena *arena;
+  const char *reason, *sentence;
+  uint32_t n;
+};
+
+static void add_place(struct blocking *b, const char *needs, const char *place, uint32_t has) {
+  const char *separator = b->n > 0 ? "; " : "";
+  if (b->n++ >= EXPLAIN_PLACES)
+    return;
+  b->reason = arena_printf(b->arena, "%s%s%s, has %u", b->reason, separator, needs, has);
+  b->sentence = has == 0
+                    ? arena_printf(b->arena, "%s%s%s is empty", b->sentence, separator, place)
+                    : arena_printf(b->arena, "%s%sit needs %s, which has %u", b->sentence,
+                                   separator, needs, has);
+}
+
+static struct blocking blocking_places(const struct net_explainer *m, uint32_t t,
+                                       const uint8_t *state, struct arena *arena) {
+  const struct net_arcs *in = &m->net->in, *below = &m->net->inhibitor;
+  struct blocking b = {arena, "", "", 0};
+  for (const struct net_arc *a = in->at + in->start[t]; a < in->at + in->start[t + 1]; a++) {
+    const uint32_t has = net_tokens(m->layout, a->place, state);
+    const char *place = m->net->place[a->place].name;
+    if (has < a->weight)
+      add_place(
+          &b,
+          arena_printf(arena, "%u token%s in %s", a->weight, a->weight == 1 ? "" : "s", place),
+          place, has);
   }
-  const struct net_arcs *below = &m->net->inhibitor;
   for (uint32_t i = below->start[t]; i < below->start[t + 1]; i++) {
-    const uint32_t has = net_tokens(m->layout, below->at[i].place, state);
-    if (has < below->at[i].weight)
-      continue;
-    if (n++ >= EXPLAIN_PLACES)
-      more++;
-    else
-      text = arena_printf(arena, "%s%s%s, has %u", text, n > 1 ? "; " : "",
-                          limit_text(m->net, t, &below->at[i], arena), has);
+    const struct net_arc *a = &below->at[i];
+    const uint32_t has = net_tokens(m->layout, a->place, state);
+    if (has >= a->weight)
+      add_place(&b, limit_text(m->net, t, a, arena), m->net->place[a->place].name, has);
   }
-  return more == 0 ? text : arena_printf(arena, "%s; and %u more", text, more);
+  if (b.n > EXPLAIN_PLACES) {
+    b.reason = arena_printf(arena, "%s; and %u more", b.reason, b.n - EXPLAIN_PLACES);
+    b.sentence = arena_printf(arena, "%s; and %u more", b.sentence, b.n - EXPLAIN_PLACES);
+  }
+  return b;
 }
 
 /* Explains a dead marking: the net appears as one process, whose blocked statements are the
@@ -106,10 +118,11 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
   struct ts_blocked *need = ARENA_ARRAY(arena, n, struct ts_blocked);
   for (uint32_t i = 0; i < n; i++) {
     const struct net_transition *t = &net->transition[blocked[i].transition];
-    need[i] =
-        (struct ts_blocked){.statement = t->name,
-                            .reason = blocking_text(m, blocked[i].transition, state, arena),
-                            .position = net->transition_group[t->group].position};
+    const struct blocking b = blocking_places(m, blocked[i].transition, state, arena);
+    need[i] = (struct ts_blocked){.statement = t->name,
+                                  .reason = b.reason,
+                                  .sentence = b.sentence,
+                                  .position = net->transition_group[t->group].position};
   }
   struct ts_waiter *all = ARENA_NEW(arena, struct ts_waiter);
   *all = (struct ts_waiter){.process = "",

@@ -64,13 +64,19 @@ struct outcome_answer {
 struct outcome_claim {
   const char *name, *description; /* the name is NULL for safety */
   const char *sentence;
+  const char *caveats;    /* the end of that: outcome_print_caveats(); or NULL */
   const char *trail_file; /* or NULL */
   const char *stage;      /* of the automatic plan, or NULL */
   enum outcome_verdict verdict;
   enum search_guarantee guarantee;
   enum search_fairness fairness; /* that its search assumed */
+  /* The weakest fairness that excludes its lasso; analysed only among several violations. */
+  enum search_fairness excluded_by;
   enum search_error_kind error;
   enum search_limit limit; /* that has left it undecided */
+  bool ends_are_errors;    /* as in struct outcome */
+  bool is_shown;           /* its result is that of the whole outcome */
+  bool is_complete;        /* its search was complete and exact, and found no error */
   bool is_undecided;       /* the search ended at an error of the system, not of the claim */
   bool covers;             /* if complete, the search finds every safety error of the system */
   bool is_implied;    /* a safety search added for the claims' sake; it ignores deadlocks */
@@ -299,6 +305,8 @@ void outcome_print_word(enum outcome_verdict, FILE *, bool color);
 void outcome_print_verdict(const struct outcome *, FILE *, bool color);
 /* The verdict line without its first word and its newline. */
 void outcome_print_sentence(const struct outcome *, FILE *);
+/* The end of that sentence: what it assumes about C code and the memory model. */
+void outcome_print_caveats(const struct outcome *, FILE *);
 /* What text for people adds to that sentence, such as " (deadlock)"; or "". JSON omits it. */
 const char *outcome_remark(const struct outcome *);
 #define OUTCOME_DEADLOCK " (deadlock)"
@@ -310,6 +318,19 @@ bool outcome_skips_deadlocks(const struct outcome *);
 /* A table with a row for each property, and the row of the totals that goes under it. */
 void outcome_print_properties(const struct outcome *, FILE *, bool color);
 void outcome_print_totals(const struct outcome *, FILE *);
+/* The short table for a terminal: the properties, those not checked, and a line of statistics.
+ */
+struct outcome_overview {
+  uint32_t columns;
+  bool color;
+  bool names_details; /* the statistics point to --details */
+};
+void outcome_print_overview(const struct outcome *, struct outcome_overview, FILE *);
+/* After `gap`, the commands that show how to reach the goals of --reachable, if there are any.
+ */
+void outcome_print_witnesses(const struct outcome *, const char *gap, FILE *);
+/* The outcome whose statistics and advice the text shows: `unfinished`, if there is one. */
+struct outcome outcome_for_stats(const struct outcome *);
 /* The table of statistics, either the main ones or all, followed by the plan and advice. */
 void outcome_print_stats(const struct outcome *, bool all, FILE *);
 /* After a limit: what to try, the most promising first. */
@@ -317,9 +338,12 @@ void outcome_print_advice(const struct outcome *, FILE *);
 /* The properties that were checked, and those that were not, with the options that check
  * them. */
 void outcome_print_checked(const struct outcome *, FILE *);
-/* Prints the unreached statements, if they are known: all, or as many as fit on a screen. True
- * if it printed any. */
-bool outcome_print_unreached(const struct outcome *, bool is_whole, FILE *);
+/* Parts of those lines: what safety comprises, and the line of what was not checked. */
+void outcome_print_safety(const struct outcome *, FILE *);
+void outcome_print_not_checked(const struct outcome *, const char *label, FILE *);
+/* Prints the unreached statements, if they are known. True if it printed any. */
+enum outcome_unreached { OUTCOME_FEW_UNREACHED, OUTCOME_MANY_UNREACHED, OUTCOME_ALL_UNREACHED };
+bool outcome_print_unreached(const struct outcome *, enum outcome_unreached, FILE *);
 /* The counterexample as JSON: as a document of its own, or under a key in the data of the page.
  */
 struct json;

@@ -191,6 +191,7 @@ bool search_needs_full_store(const struct search_result *, const struct ts_shape
  *   return search_walk_close(&walk);
  */
 struct search_walk {
+  const struct search_trail *trail;
   /* These are set by search_walk_next(). */
   uint32_t n;                 /* events fired so far */
   const struct ts_edge *edge; /* the last of them; NULL in the initial state */
@@ -201,7 +202,6 @@ struct search_walk {
   bool has_failed;
   /* Private. */
   const struct ts *ts;
-  const struct search_trail *trail;
   uint8_t *row[2]; /* the state after n events is in row[n % 2] */
   size_t stride;
   struct ts_edge last;

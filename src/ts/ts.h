@@ -128,12 +128,13 @@ enum ts_mover_role {
   TS_IMPLICIT     /* no statement of the text: it enters a d_step or ends an atomic sequence */
 };
 
-struct ts_mover {       /* one process's part of an action */
-  uint32_t component;   /* the process that moves, or TS_NONE */
-  uint8_t role;         /* enum ts_mover_role */
-  bool may_meet;        /* an event that begins with it may have a rendezvous */
-  bool is_exempt;       /* fairness does not apply to its process, or to this step */
-  bool is_arrival;      /* under weak memory, a delayed store arrives; that is exempt */
+struct ts_mover {     /* one process's part of an action */
+  uint32_t component; /* the process that moves, or TS_NONE */
+  uint8_t role;       /* enum ts_mover_role */
+  bool may_meet;      /* an event that begins with it may have a rendezvous */
+  bool is_exempt;     /* fairness does not apply to its process, or to this step */
+  bool is_arrival;    /* under weak memory, a delayed store arrives; that is exempt */
+  bool is_select; /* it counts in a `select` that is a loop or, as a TS_STATEMENT, ends it */
   uint16_t n_entered;   /* how many of the calls around it begin with it */
   uint32_t location;    /* the number of `from` */
   bool is_merged;       /* the next step of its process is in the same event only by merging */

@@ -90,7 +90,7 @@ static void print_obstacles(const struct conformance *c) {
       printf("  %s cannot execute %s:%u  %s\n", o->process, o->blocked.position.file,
              o->blocked.position.line, o->blocked.statement);
     if (o->process != NULL && *o->blocked.reason != '\0')
-      printf("    it needs %s\n", o->blocked.reason);
+      printf("    %s\n", o->blocked.sentence);
   }
   if (c->n_obstacles > 0 && !c->is_explained)
     puts("  (judging by only some of the states at that line)");

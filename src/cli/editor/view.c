@@ -304,7 +304,7 @@ static void add_waits(const struct debug_view *v, const struct ts_waiter *p, jso
     return;
   for (uint32_t i = 0; i < p->n_blocked; i++)
     if (*p->blocked[i].reason != '\0')
-      add_variable(list, "(waits for)", rpc_text("%s", p->blocked[i].reason));
+      add_variable(list, "(waits because)", rpc_text("%s", p->blocked[i].sentence));
 }
 
 static void add_parameters(struct debug_view *v, json_int_t frame, json_t *list) {

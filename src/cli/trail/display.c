@@ -64,6 +64,7 @@ static bool print_steps(struct printer *s) {
     return loaded_fail(s->run->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
   steps.color = loaded_color(s->o, stdout);
   steps.full = s->o->value[OPTION_FULL].given;
+  steps.is_unfolded = steps.full || s->o->value[OPTION_DETAILS].given;
   steps.filter = s->filter;
   steps.remarks = s->run->remarks;
   steps.n_events = trail->n_events;

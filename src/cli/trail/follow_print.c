@@ -44,7 +44,7 @@ static const char *why_not_executable(const struct steps *steps, const struct ts
     const struct ts_blocked *b = &w->blocked[i];
     if (is_statement_of(w, b, m))
       return arena_printf(arena, "it is blocked%s%s%s", at_position(arena, b->position),
-                          *b->reason == '\0' ? "" : ": it needs ", b->reason);
+                          *b->sentence == '\0' ? "" : ": ", b->sentence);
   }
   if (w == NULL || *w->process == '\0' || w->n_more > 0 || w->n_blocked == 0)
     return "it is not enabled";

@@ -190,26 +190,36 @@ struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_
                                 .is_implied = task->is_implied};
 }
 
+static const char *text_of(struct arena *arena, const struct outcome *outcome,
+                           void (*print)(const struct outcome *, FILE *)) {
+  char *text = NULL;
+  size_t size = 0;
+  FILE *out = open_memstream(&text, &size);
+  if (out != NULL) {
+    print(outcome, out);
+    fclose(out);
+  }
+  const char *kept = text == NULL ? "" : arena_text(arena, text, strlen(text));
+  free(text);
+  return kept;
+}
+
 /* A search for a claim also meets failed assertions and model errors. The claim then remains
  * undecided. */
 struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *task,
                                 const struct outcome *outcome) {
   const struct search_result *r = outcome->result;
   const struct claim *claim = claim_of(l, task);
-  char *text = NULL;
-  size_t size = 0;
   const bool undecided = claim != NULL && judge_is_of_system(outcome->system, &r->error);
-  FILE *out = open_memstream(&text, &size);
-  if (out != NULL) {
-    outcome_print_sentence(outcome, out);
-    fclose(out);
-  }
-  const struct outcome_claim answer = {
+  return (struct outcome_claim){
       .name = claim == NULL ? NULL : claim->name,
       .description = description_of(claim),
-      .sentence = text == NULL ? "" : arena_text(l->arena, text, strlen(text)),
+      .sentence = text_of(l->arena, outcome, outcome_print_sentence),
+      .caveats = text_of(l->arena, outcome, outcome_print_caveats),
+      .is_complete = outcome_gate(outcome) == SEARCH_VERIFIED,
       .verdict = undecided ? OUTCOME_INCONCLUSIVE : outcome->verdict,
       .is_undecided = undecided,
+      .ends_are_errors = outcome->ends_are_errors,
       .is_bounded = outcome->is_bounded,
       .guess_option = outcome->guess_option,
       .covers = !outcome->is_partial,
@@ -227,6 +237,4 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
       .stored = r->stats.stored,
       .events = r->stats.events,
       .seconds = r->stats.seconds};
-  free(text);
-  return answer;
 }

@@ -1,8 +1,12 @@
 /* print.c - the text report of a verification. See print.h. */
 #include "driver/output/print.h"
 
+#include "driver/output/screen.h"
+
 #include "base/source.h"
 #include "base/terminal.h"
+#include "report/result/expected.h"
+#include "report/result/profile.h"
 #include "report/result/vacuous.h"
 #include "report/result/weak_memory.h"
 #include "report/trail/steps.h"
@@ -15,25 +19,58 @@
 /* After a search of this many seconds, the verdict is repeated as the last line. */
 #define CHECK_LONG       1.0
 
+/* Says why a violation has no counterexample. */
+static void print_no_trail(const struct loaded *l, const struct outcome *outcome, FILE *out) {
+  const bool has_error = outcome->result->error.kind != SEARCH_NO_ERROR;
+  if (outcome->verdict != OUTCOME_VIOLATED)
+    return;
+  if (l->o->value[OPTION_NO_PARENTS].given && has_error)
+    fputs("(no counterexample: --no-parents)\n", out);
+  else if (outcome->result->lacks_trail_memory)
+    fputs("(no counterexample: it needs more --memory)\n", out);
+  else if (outcome->external != NULL && has_error)
+    fprintf(out,
+            "(no counterexample: embedded C that uses %s cannot be reset for the replay)\n",
+            outcome->external);
+}
+
+/* Prepares to print the counterexample. False, after a message, if that is not possible. */
+static bool open_steps(const struct loaded *l, const struct outcome *outcome,
+                       struct steps *steps, FILE *out) {
+  const struct search_trail *trail = &outcome->result->error.trail;
+  if (outcome->replayed == NULL) {
+    print_no_trail(l, outcome, out);
+    return false;
+  }
+  if (!steps_open(steps, outcome->replayed, out, l->budget)) {
+    fputs("warning: too little memory is left to show the counterexample\n", l->o->messages);
+    return false;
+  }
+  steps->color = loaded_color(l->o, out);
+  steps->is_unfolded = l->o->value[OPTION_DETAILS].given;
+  if (trail->n_events > CHECK_STEPS_HEAD + CHECK_STEPS_TAIL) {
+    steps->skip_from = CHECK_STEPS_HEAD + 1;
+    steps->skip_to = trail->n_events - CHECK_STEPS_TAIL + 1;
+  }
+  steps->n_events = trail->n_events;
+  steps->n_cycle = trail->n_cycle;
+  steps->grows = outcome->result->error.kind == SEARCH_UNBOUNDED;
+  return true;
+}
+
+static void print_steps(const struct loaded *l, const struct outcome *outcome,
+                        struct steps *steps) {
+  if (!steps_replay(steps, &outcome->result->error.trail, l->budget))
+    fputs("warning: a limit was reached before all steps were shown\n", l->o->messages);
+}
+
 static void print_counterexample(const struct loaded *l, const struct outcome *outcome,
                                  const struct rerun *rerun, FILE *out) {
-  const struct search_trail *trail = &outcome->result->error.trail;
   struct steps steps;
-  if (!steps_open(&steps, outcome->replayed, out, l->budget)) {
-    fputs("warning: too little memory is left to show the counterexample\n", l->o->messages);
+  if (!open_steps(l, outcome, &steps, out))
     return;
-  }
-  steps.color = loaded_color(l->o, out);
-  if (trail->n_events > CHECK_STEPS_HEAD + CHECK_STEPS_TAIL) {
-    steps.skip_from = CHECK_STEPS_HEAD + 1;
-    steps.skip_to = trail->n_events - CHECK_STEPS_TAIL + 1;
-  }
   fputc('\n', out);
-  steps.n_events = trail->n_events;
-  steps.n_cycle = trail->n_cycle;
-  steps.grows = outcome->result->error.kind == SEARCH_UNBOUNDED;
-  if (!steps_replay(&steps, trail, l->budget))
-    fputs("warning: a limit was reached before all steps were shown\n", l->o->messages);
+  print_steps(l, outcome, &steps);
   why_print(outcome->why, &steps);
   if (outcome->trail_file != NULL) {
     steps_gap(&steps);
@@ -145,84 +182,99 @@ static void print_verdict(const struct loaded *l, const struct outcome *outcome,
   }
 }
 
-static void print_witnesses(const struct outcome *outcome, FILE *out) {
-  for (uint32_t i = 0, n = 0; i < outcome->n_claims; i++)
-    if (outcome->claim[i].witness_command != NULL)
-      fprintf(out, "%s%s\n", n++ == 0 ? "\nthis shows how to get there:\n" : "",
-              outcome->claim[i].witness_command);
-}
-
 static void print_stats(const struct outcome *whole, bool all, FILE *out) {
-  struct outcome run = *whole;
+  const struct outcome run = all ? *whole : outcome_for_stats(whole);
   if (whole->unfinished != NULL && !all) {
-    run = *whole->unfinished;
-    run.peak_resident = whole->peak_resident;
-    run.memory_limit = whole->memory_limit;
-    run.checkpoints = whole->checkpoints;
-    run.totals = whole->totals;
-    run.audit = whole->audit;
-    run.profile = whole->profile;
     const struct claim *claim = run.shape->product_of;
     fprintf(out, "unfinished  %s\n", claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description);
   }
   outcome_print_stats(&run, all, out);
 }
 
-/* The verdict comes first. It is repeated as the last line after long output or a long search.
- * The reasons why it is vacuous stand next to it, or with --quiet among the messages.
- * A file is read from its top, but a terminal keeps the last lines in view, so there the
- * counterexample follows the statistics and the table of properties, except with --stats. */
-void print_report(const struct loaded *l, const struct outcome *outcome,
-                  const struct rerun *rerun, FILE *out) {
-  const bool all = l->o->value[OPTION_STATS].given;
-  const bool quiet = l->o->value[OPTION_QUIET].given;
-  const bool ends_with_steps = !all && terminal_columns(out) > 0; /* mpirun's has no width */
-  bool repeats_verdict = all;
+/* The reasons why the verdict is vacuous are among the messages. */
+static void print_quietly(const struct loaded *l, const struct outcome *outcome, FILE *out) {
   print_verdict(l, outcome, out);
-  vacuous_print(outcome, quiet ? "warning: " : "", !quiet && loaded_color(l->o, out),
-                quiet ? l->o->messages : out);
-  if (quiet && outcome->n_claims > 1)
+  vacuous_print(outcome, "warning: ", false, l->o->messages);
+  if (outcome->n_claims > 1)
     outcome_print_properties(outcome, out, loaded_color(l->o, out));
-  if (quiet && !l->o->value[OPTION_NO_DEADLOCK].given)
+  if (!l->o->value[OPTION_NO_DEADLOCK].given)
     outcome_note_deadlocks(outcome, "", l->o->messages);
-  if (quiet || outcome->result == NULL)
+}
+
+/* A file is read from its top, so the verdict comes first. It is repeated as the last line
+ * after long output or a long search. The reasons why it is vacuous stand next to it. */
+static void print_in_full(const struct loaded *l, const struct outcome *outcome,
+                          const struct rerun *rerun, FILE *out) {
+  const bool all = l->o->value[OPTION_STATS].given, color = loaded_color(l->o, out);
+  const bool is_whole = all || l->o->value[OPTION_DETAILS].given;
+  print_verdict(l, outcome, out);
+  vacuous_print(outcome, "", color, out);
+  if (outcome->result == NULL)
     return;
-  if (outcome->replayed != NULL) {
-    if (!ends_with_steps)
-      print_counterexample(l, outcome, rerun, out);
-    repeats_verdict = true;
-  } else if (outcome->verdict == OUTCOME_VIOLATED && l->o->value[OPTION_NO_PARENTS].given &&
-             outcome->result->error.kind != SEARCH_NO_ERROR) {
-    fputs("(no counterexample: --no-parents)\n", out);
-  } else if (outcome->verdict == OUTCOME_VIOLATED && outcome->result->lacks_trail_memory) {
-    fputs("(no counterexample: it needs more --memory)\n", out);
-  } else if (outcome->verdict == OUTCOME_VIOLATED && outcome->external != NULL &&
-             outcome->result->error.kind != SEARCH_NO_ERROR) {
-    fprintf(out,
-            "(no counterexample: embedded C that uses %s cannot be reset for the replay)\n",
-            outcome->external);
-  }
+  print_counterexample(l, outcome, rerun, out);
   fputc('\n', out);
   print_stats(outcome, all, out);
   outcome_print_checked(outcome, out);
   weak_memory_print(outcome_weak_memory(outcome), out);
   weak_memory_print_plain(outcome, out);
   outcome_print_answer_notes(outcome, out);
-  repeats_verdict |= outcome_print_unreached(outcome, all, out);
-  repeats_verdict |= outcome->totals.search_seconds >= CHECK_LONG;
+  const bool has_unreached = outcome_print_unreached(
+      outcome, is_whole ? OUTCOME_ALL_UNREACHED : OUTCOME_MANY_UNREACHED, out);
   if (outcome->n_claims > 1) {
     fputc('\n', out);
-    outcome_print_properties(outcome, out, loaded_color(l->o, out));
+    outcome_print_properties(outcome, out, color);
     outcome_print_totals(outcome, out);
   }
-  print_witnesses(outcome, out);
-  if (outcome->replayed != NULL && ends_with_steps)
-    print_counterexample(l, outcome, rerun, out);
-  if (rerun != NULL && rerun->check_command != NULL)
+  outcome_print_witnesses(outcome, "\n", out);
+  if (rerun != NULL)
     weak_memory_print_question(outcome, rerun->check_command, out);
-  if (repeats_verdict && (outcome->n_answers == 0 || outcome->verdict == OUTCOME_VIOLATED)) {
+  const bool is_long = is_whole || has_unreached || outcome->replayed != NULL ||
+                       outcome->totals.search_seconds >= CHECK_LONG;
+  if (is_long && (outcome->n_answers == 0 || outcome->verdict == OUTCOME_VIOLATED)) {
     fputc('\n', out);
-    vacuous_print(outcome, "", loaded_color(l->o, out), out);
-    outcome_print_verdict(outcome, out, loaded_color(l->o, out));
+    vacuous_print(outcome, "", color, out);
+    outcome_print_verdict(outcome, out, color);
   }
+}
+
+/* A terminal keeps the last lines in view, so whatever may be long comes before the verdict. */
+static void print_for_terminal(const struct loaded *l, const struct outcome *outcome,
+                               const struct rerun *rerun, FILE *out) {
+  struct steps steps;
+  if (outcome->profile.is_requested)
+    profile_print(outcome, out);
+  weak_memory_print(outcome_weak_memory(outcome), out);
+  const bool has_steps = open_steps(l, outcome, &steps, out);
+  if (has_steps) {
+    steps.omits_last_fault = outcome->result->error.in_last_event;
+    print_steps(l, outcome, &steps);
+    why_print_state(outcome->why, &steps);
+  }
+  if (has_steps || outcome->profile.is_requested || outcome_weak_memory(outcome) != NULL)
+    fputc('\n', out);
+  screen_print(l, outcome, rerun, has_steps ? &steps : NULL, out);
+  if (has_steps)
+    steps_close(&steps, l->budget);
+}
+
+/* The terminal of mpirun has no width. */
+static bool ends_in_screen(const struct loaded *l, const struct outcome *outcome,
+                           const struct rerun *rerun, FILE *out) {
+  const struct option_value *value = l->o->value;
+  return terminal_columns(out) > 0 && !value[OPTION_QUIET].given &&
+         !value[OPTION_STATS].given && !value[OPTION_DETAILS].given && rerun != NULL &&
+         outcome->result != NULL && outcome->system != NULL && outcome->n_answers == 0;
+}
+
+void print_report(const struct loaded *l, const struct outcome *outcome,
+                  const struct rerun *rerun, FILE *out) {
+  if (ends_in_screen(l, outcome, rerun, out)) {
+    print_for_terminal(l, outcome, rerun, out);
+    return;
+  }
+  if (l->o->value[OPTION_QUIET].given)
+    print_quietly(l, outcome, out);
+  else
+    print_in_full(l, outcome, rerun, out);
+  expected_print(outcome, loaded_color(l->o, out), out);
 }

@@ -10,7 +10,7 @@
 /* Prints the warnings that the search of one variant collected about the model's source. */
 void print_warnings(const struct variants *, const struct loaded *searched,
                     const struct outcome *);
-/* The verdict, the counterexample and the statistics. */
+/* The verdict, the counterexample, the statistics and the expectations. */
 void print_report(const struct loaded *, const struct outcome *, const struct rerun *, FILE *);
 
 #endif

@@ -145,8 +145,7 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
     r->from_write = resume_command(r, p, p->write);
   if (p->resume != NULL)
     r->from_resume = resume_command(r, p, p->resume);
-  if (l->model != NULL && l->model->weak != NULL)
-    r->check_command = check_command(r, p);
+  r->check_command = check_command(r, p);
   r->trail_path =
       r->loaded->o->value[OPTION_TRAIL].given ? o->value[OPTION_TRAIL].text : name_of(r, 1);
   const char **option = ARENA_ARRAY(r->loaded->arena, o->n_given + 2, const char *);

@@ -14,8 +14,8 @@ struct rerun {
   const char *const *trail_option; /* "NAME=VALUE": those that change the model */
   uint32_t n_trail_options;
   const char *from_write, *from_resume; /* the commands that resume from these files, or NULL */
-  const char *check_command; /* under weak memory, repeats all passes; options may follow */
-  bool model_is_piped;       /* it came from a pipe */
+  const char *check_command;            /* repeats the whole check; options may follow */
+  bool model_is_piped;                  /* it came from a pipe */
 };
 
 /* "dir/bakery.3.dve" gives "bakery.3.trail", with the suffix before the extension. */

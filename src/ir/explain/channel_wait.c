@@ -62,28 +62,65 @@ static const char *matched_values(struct arena *arena, const struct evaluation *
   return *text == '\0' ? "" : arena_printf(arena, "%s)", text);
 }
 
+/* NULL unless the index names a channel with a buffer. */
+static const struct ts_channel *buffered(const struct evaluation *e, uint32_t channel) {
+  const struct ts_notes *notes = ts_notes(e->shape);
+  return channel < notes->n_channels && notes->channel[channel].capacity > 0
+             ? &notes->channel[channel]
+             : NULL;
+}
+
+static const char *fill_text(struct arena *arena, const struct evaluation *e,
+                             const struct ts_channel *c) {
+  const uint32_t n = count(e, c);
+  if (n == 0 || n == c->capacity)
+    return arena_printf(arena, "%s is %s", c->name, n == 0 ? "empty" : "full");
+  return arena_printf(arena, "%s holds %u of %u messages", c->name, n, c->capacity);
+}
+
+const char *channel_fill(struct arena *arena, const struct evaluation *e, uint32_t channel) {
+  const struct ts_channel *c = buffered(e, channel);
+  return c == NULL ? NULL : fill_text(arena, e, c);
+}
+
+const char *channel_why_no_message(struct arena *arena, const struct evaluation *e,
+                                   const struct ir_operation *o) {
+  const struct ts_channel *c = buffered(e, evaluate_channel(e, o->channel));
+  if (c == NULL || count(e, c) == 0)
+    return c == NULL ? NULL : fill_text(arena, e, c);
+  if (o->random)
+    return arena_printf(arena, "no message in %s matches%s", c->name,
+                        matched_values(arena, e, o));
+  return arena_printf(arena, "the first message in %s is [%s], which does not match%s", c->name,
+                      message_text(arena, e, c, 0), matched_values(arena, e, o));
+}
+
 /* What a buffered receive waits for. `o` is NULL for DVE, whose receives match no values. */
-static const char *receive(struct arena *arena, const struct evaluation *e,
+static struct wait receive(struct arena *arena, const struct evaluation *e,
                            const struct ts_channel *c, const struct ir_operation *o) {
   const uint32_t n = count(e, c);
   if (n == 0)
-    return arena_printf(arena, "a message in %s, which is empty", c->name);
+    return (struct wait){arena_printf(arena, "a message in %s, which is empty", c->name),
+                         fill_text(arena, e, c)};
   if (o == NULL || evaluate_message(e, o) != TS_NONE)
-    return "";
-  return o->random
-             ? arena_printf(arena, "such a message in %s, which has none%s among its %u",
-                            c->name, matched_values(arena, e, o), n)
-             : arena_printf(arena, "such a message%s: the first in %s is %s",
-                            matched_values(arena, e, o), c->name, message_text(arena, e, c, 0));
+    return WAIT_UNKNOWN;
+  const char *reason =
+      o->random
+          ? arena_printf(arena, "such a message in %s, which has none%s among its %u", c->name,
+                         matched_values(arena, e, o), n)
+          : arena_printf(arena, "such a message%s: the first in %s is %s",
+                         matched_values(arena, e, o), c->name, message_text(arena, e, c, 0));
+  return (struct wait){reason, channel_why_no_message(arena, e, o)};
 }
 
-static const char *send(struct arena *arena, const struct evaluation *e,
+static struct wait send(struct arena *arena, const struct evaluation *e,
                         const struct ts_channel *c) {
   const uint32_t n = count(e, c);
   if (n < c->capacity || e->model->lossy)
-    return "";
-  return arena_printf(arena, "room in %s, which is full: %u message%s", c->name, n,
-                      n == 1 ? "" : "s");
+    return WAIT_UNKNOWN;
+  return (struct wait){arena_printf(arena, "room in %s, which is full: %u message%s", c->name,
+                                    n, n == 1 ? "" : "s"),
+                       fill_text(arena, e, c)};
 }
 
 /* ---- rendezvous ---- */
@@ -135,35 +172,40 @@ static struct partner find_partner(struct arena *arena, const struct evaluation 
   return found;
 }
 
-static const char *rendezvous(struct arena *arena, const struct evaluation *e,
+static struct wait rendezvous(struct arena *arena, const struct evaluation *e,
                               const struct ts_channel *c, struct channel_op op,
-                              const char *preempted) {
+                              struct wait preempted) {
   const struct partner p = find_partner(arena, e, op);
   const char *half = op.sends ? "receives from" : "sends to";
+  const char *partner = arena_printf(arena, "a partner that %s %s", half, c->name);
   if (p.name == NULL)
-    return arena_printf(arena, "a partner that %s %s: nobody does now", half, c->name);
-  if (p.guard_holds && *preempted != '\0')
-    return arena_printf(arena, "that %s (line %u) fits the message, and %s", p.name, p.line,
-                        preempted);
-  return p.guard_holds
-             ? arena_printf(arena,
-                            "a partner that %s %s: %s (line %u) does not fit the message", half,
-                            c->name, p.name, p.line)
-             : arena_printf(arena, "a partner that %s %s: the guard of %s (line %u) is false",
-                            half, c->name, p.name, p.line);
+    return (struct wait){arena_printf(arena, "%s: nobody does now", partner),
+                         arena_printf(arena, "no process %s %s now", half, c->name)};
+  const char *who = arena_printf(arena, "%s (line %u)", p.name, p.line);
+  if (!p.guard_holds)
+    return (struct wait){
+        arena_printf(arena, "%s: the guard of %s is false", partner, who),
+        arena_printf(arena, "%s %s %s, but its guard is false", who, half, c->name)};
+  if (*preempted.reason == '\0')
+    return (struct wait){
+        arena_printf(arena, "%s: %s does not fit the message", partner, who),
+        arena_printf(arena, "%s %s %s, but the message does not match", who, half, c->name)};
+  return (struct wait){
+      arena_printf(arena, "that %s fits the message, and %s", who, preempted.reason),
+      arena_printf(arena, "the message of %s does not match, or %s", who, preempted.sentence)};
 }
 
-const char *channel_wait(struct arena *arena, const struct evaluation *e,
-                         const struct ir_edge *edge, const char *preempted) {
+struct wait channel_wait(struct arena *arena, const struct evaluation *e,
+                         const struct ir_edge *edge, struct wait preempted) {
   const struct channel_op op = channel_op_of(e, edge);
-  if (op.channel == TS_NONE)
-    return edge->operation == NULL
-               ? ""
-               : arena_printf(arena, "a channel: %s is none",
-                              reason_text(arena, e, edge->operation->channel));
+  if (op.channel == TS_NONE && edge->operation != NULL) {
+    const char *name = reason_text(arena, e, edge->operation->channel);
+    return (struct wait){arena_printf(arena, "a channel: %s is none", name),
+                         arena_printf(arena, "%s is not a channel", name)};
+  }
+  if (op.channel == TS_NONE || e->model->synchronous)
+    return WAIT_UNKNOWN;
   const struct ts_channel *c = &ts_notes(e->shape)->channel[op.channel];
-  if (e->model->synchronous)
-    return "";
   if (c->capacity == 0)
     return rendezvous(arena, e, c, op, preempted);
   return op.sends ? send(arena, e, c) : receive(arena, e, c, edge->operation);

@@ -4,10 +4,22 @@
 
 #include "ir/explain/reason.h"
 
-/* What the edge's operation waits for, such as "a message in c, which is empty". Returns "" if
- * it is executable, or if the edge has none. `preempted` is what else may keep the process from
- * moving, or "". */
-const char *channel_wait(struct arena *, const struct evaluation *, const struct ir_edge *,
-                         const char *preempted);
+/* Why a statement is blocked, as `reason` and `sentence` of struct ts_blocked. */
+struct wait {
+  const char *reason, *sentence;
+};
+#define WAIT_UNKNOWN ((struct wait){"", ""})
+
+/* Why the edge's send or receive is blocked. `preempted` is why other processes take
+ * precedence, which may be unknown too. */
+struct wait channel_wait(struct arena *, const struct evaluation *, const struct ir_edge *,
+                         struct wait preempted);
+
+/* "c is empty", "c is full" or "c holds 1 of 4 messages". NULL for TS_NONE and for a rendezvous
+ * channel. */
+const char *channel_fill(struct arena *, const struct evaluation *, uint32_t channel);
+/* Why a receive or a poll finds no message in a buffer. NULL if it has no buffer. */
+const char *channel_why_no_message(struct arena *, const struct evaluation *,
+                                   const struct ir_operation *);
 
 #endif

@@ -307,6 +307,20 @@ static bool has_alternative(const struct machine *m, const struct ir_move *move)
   return false;
 }
 
+/* Under weak memory, the value of a global may be in a store buffer. */
+static void report_select(const struct machine *m, const struct ir_expr *variable) {
+  const struct ts_observer *observer = m->request->observer;
+  if (variable == NULL || observer == NULL || observer->select == NULL)
+    return;
+  const struct ts_shape *shape = m->e.shape;
+  const uint32_t slot = evaluate_slot(&m->e, variable);
+  const struct ir_value value = evaluate(&m->e, variable);
+  if (slot != TS_NONE && value.known &&
+      (m->e.model->weak == NULL ||
+       shape->variable[shape->slot[slot].variable].scope.owner != NULL))
+    observer->select(observer->context, m->step, slot, value.value);
+}
+
 /* Only the last step can have a guard that fails: by a model error, or in a d_step that blocks.
  */
 static void check_move(struct machine *m, const struct ir_move *move) {
@@ -316,8 +330,10 @@ static void check_move(struct machine *m, const struct ir_move *move) {
     m->has_stopped |= m->in.self == NULL || m->in.self->process != move->process;
   }
   run_check(machine_of(&m->in), move, NULL);
-  if (!m->has_stopped)
+  if (!m->has_stopped) {
     marks_report(&m->e, edge, TS_NONE, m->step, m->request->observer);
+    report_select(m, edge->selected);
+  }
   m->has_stopped |=
       (edge->sync != IR_NO_SYNC ? edge->channel->n_fields : ir_edge_operation(edge).n_values) >
       STEP_MAX_VALUES;

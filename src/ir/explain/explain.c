@@ -9,7 +9,7 @@
 #include "ir/explain/execute.h"
 #include "ir/explain/failing.h"
 #include "ir/explain/growth.h"
-#include "ir/explain/reason.h"
+#include "ir/explain/sentence.h"
 
 #include "ts/describe/explain.h"
 
@@ -31,14 +31,15 @@ struct waiting {
   } blocked;
 };
 
-/* Names the next younger process, which must terminate before this one can. Returns "" if there
- * is none. */
-static const char *younger(const struct waiting *w) {
+/* Names the next younger process, which must terminate before this one can. */
+static struct wait younger(const struct waiting *w) {
   const struct ir_instance *instance = evaluate_instance(&w->e, w->e.self + 1);
   if (instance == NULL)
-    return "";
-  return arena_printf(w->arena, "that %s, which was started later, ends first",
-                      instance->owner->name);
+    return WAIT_UNKNOWN;
+  const char *name = instance->owner->name;
+  return (struct wait){
+      arena_printf(w->arena, "that %s, which was started later, ends first", name),
+      arena_printf(w->arena, "%s was started later, and must end first", name)};
 }
 
 /* The priority of a live process. */
@@ -48,8 +49,8 @@ static uint32_t priority_of(const struct evaluation *e, const struct ir_process 
 }
 
 /* Why an executable statement may not be taken: other processes have a higher priority, or are
- * at a committed location. Returns "" if there are none. */
-static const char *preempted(const struct waiting *w) {
+ * at a committed location. */
+static struct wait preempted(const struct waiting *w) {
   const struct ir_model *m = w->e.model;
   const char *list = "";
   for (uint32_t i = 0; m->uses_priority && i < m->n_slots; i++) {
@@ -59,42 +60,49 @@ static const char *preempted(const struct waiting *w) {
       list = arena_printf(w->arena, "%s%s%s has %u", list, *list == '\0' ? "" : ", ",
                           other->owner->name, priority_of(&w->e, other->process, i));
   }
-  if (*list != '\0')
-    return arena_printf(w->arena, "that no process with a priority above %u can move: %s",
-                        priority_of(&w->e, w->process, w->e.self), list);
+  if (*list != '\0') {
+    const uint32_t own = priority_of(&w->e, w->process, w->e.self);
+    return (struct wait){arena_printf(w->arena,
+                                      "that no process with a priority above %u can move: %s",
+                                      own, list),
+                         arena_printf(w->arena, "its priority is only %u, and %s", own, list)};
+  }
   for (uint32_t i = 0; !m->has_instances && i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
     if (p->is_property ||
         !(p->location[evaluate_location(&w->e, p, NULL)].flags & IR_COMMITTED))
       continue;
     if (p == w->process)
-      return "";
+      return WAIT_UNKNOWN;
     list = p->name;
   }
-  return *list == '\0' ? ""
-                       : arena_printf(w->arena, "that %s leaves its committed state", list);
+  if (*list == '\0')
+    return WAIT_UNKNOWN;
+  return (struct wait){arena_printf(w->arena, "that %s leaves its committed state", list),
+                       arena_printf(w->arena, "%s is in a committed state", list)};
 }
 
-/* Why the edge is blocked, or "" if no reason is known. */
-static const char *waits_for(const struct waiting *w, const struct ir_edge *edge) {
+/* Why the `provided` clause or the guard blocks the edge, if one does. */
+static struct wait false_condition(const struct waiting *w, const struct ir_edge *edge) {
   const struct ir_expr *provided = w->process->provided;
-  struct ir_value value = {1, true};
-  if (provided != NULL) {
-    value = evaluate(&w->e, provided);
-    if (value.known && value.value == 0)
-      return arena_printf(w->arena, "provided %s", reason_condition(w->arena, &w->e, provided));
-  }
-  if (edge->guard != NULL) {
-    const char *failure = reason_failure(w->arena, &w->e, edge->guard);
-    if (failure != NULL)
-      return failure;
-    value = evaluate(&w->e, edge->guard);
-    if (!value.known || value.value == 0)
-      return reason_condition(w->arena, &w->e, edge->guard);
-  }
-  if (edge->flags & IR_ENDS)
-    return younger(w);
-  return channel_wait(w->arena, &w->e, edge, preempted(w));
+  const struct evaluation *e = &w->e;
+  struct arena *arena = w->arena;
+  struct ir_value value = provided == NULL ? ir_unknown : evaluate(e, provided);
+  if (value.known && value.value == 0)
+    return (struct wait){
+        arena_printf(arena, "provided %s", reason_condition(arena, e, provided)),
+        arena_printf(arena, "in its provided clause, %s", sentence_false(arena, e, provided))};
+  if (edge->guard == NULL)
+    return WAIT_UNKNOWN;
+  const char *failure = reason_failure(arena, e, edge->guard);
+  if (failure != NULL)
+    return (struct wait){failure, arena_printf(arena, "%s cannot be evaluated: %s",
+                                               reason_text(arena, e, edge->guard), failure)};
+  value = evaluate(e, edge->guard);
+  if (value.known && value.value != 0)
+    return WAIT_UNKNOWN;
+  return (struct wait){reason_condition(arena, e, edge->guard),
+                       sentence_false(arena, e, edge->guard)};
 }
 
 /* Equal statements on one line that are blocked for the same reason are listed once. */
@@ -108,12 +116,19 @@ static bool is_listed(const struct waiting *w, const struct ts_blocked *blocked)
 }
 
 static void add_edge(struct waiting *w, const struct ir_edge *edge) {
-  struct ts_blocked blocked = {.statement = ir_edge_text(w->arena, w->e.model, edge),
-                               .position = ir_position(edge->span),
-                               .call = edge->call,
-                               .reason = waits_for(w, edge)};
-  if (*blocked.reason == '\0')
-    blocked.reason = preempted(w);
+  struct wait wait = false_condition(w, edge);
+  const bool is_guard = *wait.reason != '\0';
+  if (!is_guard)
+    wait =
+        edge->flags & IR_ENDS ? younger(w) : channel_wait(w->arena, &w->e, edge, preempted(w));
+  if (*wait.reason == '\0')
+    wait = preempted(w);
+  const struct ts_blocked blocked = {.statement = ir_edge_text(w->arena, w->e.model, edge),
+                                     .reason = wait.reason,
+                                     .sentence = wait.sentence,
+                                     .is_guard = is_guard,
+                                     .position = ir_position(edge->span),
+                                     .call = edge->call};
   if (is_listed(w, &blocked))
     return;
   if (w->blocked.n == EXPLAIN_MAX)
@@ -218,9 +233,13 @@ static void reads(const struct ts_explain *x, bool is_property, uint32_t i,
   if (is_property && i < e.model->n_properties)
     reason_failure(arena, &e, e.model->property[i].condition);
   e.reads = out;
-  if (i < (is_property ? e.model->n_properties : e.model->atoms.n))
-    reason_values(arena, &e,
-                  (is_property ? e.model->property : e.model->atoms.at)[i].condition);
+  if (i >= (is_property ? e.model->n_properties : e.model->atoms.n))
+    return;
+  const struct ir_expr *condition =
+      (is_property ? e.model->property : e.model->atoms.at)[i].condition;
+  const char *values = reason_named_values(arena, &e, condition, "=");
+  if (*values != '\0' && evaluate_failing(&e, condition) == NULL)
+    ts_reads_add_values(out, values, arena);
 }
 
 /* The values behind the violation of state property i, or NULL. */

@@ -40,6 +40,8 @@ const char *reason_value(struct arena *arena, const struct evaluation *e,
 struct value_list {
   struct arena *arena;
   const struct evaluation *e;
+  const char *verb; /* as in reason_named_values(); NULL for reason_values() */
+  bool is_in_index; /* the terms being added only select an element */
   const char *text;
   uint32_t n;
   const char *name[REASON_MAX];
@@ -74,28 +76,51 @@ static bool is_named(const struct ir_expr *x) {
 }
 
 /* The text of such a term, without the parentheses around it. */
-static const char *name_of(const struct value_list *v, const struct ir_expr *x) {
-  const char *text = reason_text(v->arena, v->e, x);
+static const char *written_name(struct arena *arena, const struct evaluation *e,
+                                const struct ir_expr *x) {
+  const char *text = reason_text(arena, e, x);
   size_t n = strlen(text);
   while (n > 2 && text[0] == '(' && text[n - 1] == ')') {
     const size_t opening = text[1] == ' ' ? 2 : 1;
     n -= opening + (text[n - 2] == ' ' ? 2 : 1);
     text += opening;
   }
-  return arena_text(v->arena, text, n);
+  return arena_text(arena, text, n);
 }
 
+const char *reason_name(struct arena *arena, const struct evaluation *e,
+                        const struct ir_expr *x) {
+  const struct ir_expr *y = ir_as_written(x);
+  const uint32_t channel =
+      y->kind == IR_LENGTH && y->term == IR_NO_TERM ? evaluate_channel(e, y->a) : TS_NONE;
+  if (channel != TS_NONE)
+    return arena_printf(arena, "len(%s)", ts_notes(e->shape)->channel[channel].name);
+  const uint32_t slot = y->kind == IR_ELEMENT ? evaluate_slot(e, y) : TS_NONE;
+  if (slot == TS_NONE)
+    return written_name(arena, e, x);
+  const struct ts_scope *scope = &e->shape->variable[e->shape->slot[slot].variable].scope;
+  char name[VALUE_NAME];
+  ts_slot_name(e->shape, slot, name, sizeof name);
+  return arena_printf(arena, "%s", value_local_name(scope, value_plain_name(scope, name).at));
+}
+
+/* For people, the name of an element shows the _pid in its index, and "c is c" says nothing. */
 static void add_value(struct value_list *v, const struct ir_expr *x) {
   const struct ir_value value = evaluate(v->e, x);
-  if (!value.known || v->n == REASON_MAX)
+  const bool is_for_people = v->verb != NULL;
+  if (!value.known || v->n == REASON_MAX ||
+      (is_for_people && v->is_in_index && x->kind == IR_SELF))
     return;
-  const char *name = name_of(v, x);
+  const char *name = (is_for_people ? reason_name : written_name)(v->arena, v->e, x);
+  const char *shown = reason_value(v->arena, v->e, x, value.value);
+  if (is_for_people && strcmp(name, shown) == 0)
+    return;
   for (uint32_t i = 0; i < v->n; i++)
     if (strcmp(v->name[i], name) == 0)
       return;
   v->name[v->n] = name;
-  v->text = arena_printf(v->arena, "%s%s%s = %s", v->text, v->n > 0 ? ", " : "", name,
-                         reason_value(v->arena, v->e, x, value.value));
+  v->text = arena_printf(v->arena, "%s%s%s %s %s", v->text, v->n > 0 ? ", " : "", name,
+                         is_for_people ? v->verb : "=", shown);
   v->n++;
 }
 
@@ -117,9 +142,12 @@ static void add_operands(struct value_list *v, const struct ir_expr *x) {
       if (x->operation->value[i]->kind == IR_MATCH)
         add_values(v, x->operation->value[i]);
   } else if (x->kind != IR_AT && x->kind != IR_COUNT) {
+    const bool was_in_index = v->is_in_index;
+    v->is_in_index |= x->kind == IR_ELEMENT;
     add_values(v, x->a);
     add_values(v, x->kind == IR_FOREIGN ? x->b->a : x->b);
     add_values(v, ir_third(x));
+    v->is_in_index = was_in_index;
   }
 }
 
@@ -131,11 +159,16 @@ static void add_values(struct value_list *v, const struct ir_expr *x) {
   add_operands(v, x);
 }
 
-const char *reason_values(struct arena *arena, const struct evaluation *e,
-                          const struct ir_expr *x) {
-  struct value_list v = {.arena = arena, .e = e, .text = ""};
+const char *reason_named_values(struct arena *arena, const struct evaluation *e,
+                                const struct ir_expr *x, const char *verb) {
+  struct value_list v = {.arena = arena, .e = e, .verb = verb, .text = ""};
   add_values(&v, x);
   return v.text;
+}
+
+const char *reason_values(struct arena *arena, const struct evaluation *e,
+                          const struct ir_expr *x) {
+  return reason_named_values(arena, e, x, NULL);
 }
 
 /* ---- conditions ---- */

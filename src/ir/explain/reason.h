@@ -11,6 +11,13 @@ const char *reason_condition(struct arena *, const struct evaluation *, const st
 /* Lists each variable of the expression once: "x = 1, y = 2". Returns "" if there are none. */
 const char *reason_values(struct arena *, const struct evaluation *, const struct ir_expr *);
 
+/* The same for people, with each array element and channel under its own name, and with `verb`
+ * before the values: "applied[2] is 1". */
+const char *reason_named_values(struct arena *, const struct evaluation *,
+                                const struct ir_expr *, const char *verb);
+/* The name that such a list gives to a variable or a similar term. */
+const char *reason_name(struct arena *, const struct evaluation *, const struct ir_expr *);
+
 /* Formats a value of the expression, using the name of a channel or a symbolic constant if its
  * type has one. */
 const char *reason_value(struct arena *, const struct evaluation *, const struct ir_expr *,

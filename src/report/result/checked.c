@@ -2,7 +2,8 @@
  *
  * A verdict means little without its scope. So the report lists the checked properties, and
  * then the model's other properties with the options that check them. A search that ended at an
- * error has checked nothing completely, so its list is headed "looked for".
+ * error has checked nothing completely, so its list is headed "looked for". So is the list of
+ * the properties that a limit has left open.
  *
  * "The trace" is Promela's trace or notrace assertion.
  */
@@ -95,34 +96,83 @@ static void add_rest(struct list *list, uint32_t n_claims) {
     add_count(list, n_claims - CHECKED_MAX_CLAIMS, "more claim");
 }
 
-/* Prints the line "checked". */
-static void print_checked(const struct outcome *run, FILE *out) {
-  struct list list = {out, ended_early(run) ? "looked for  " : "checked     ", 0};
-  const bool safety = is_covered(run) || ended_early(run);
-  if (safety) {
-    add_count(&list, ts_notes(run->system)->n_asserts, "assertion");
-    add_count(&list, count_invariants(run->system), "invariant");
+/* True if the search for the property has decided it, or would have but for the properties of
+ * the model that no search checks. */
+static bool is_decided(const struct outcome_claim *c) {
+  return c->verdict != OUTCOME_INCONCLUSIVE || c->is_complete;
+}
+
+/* The parts of a line about properties. */
+struct parts {
+  bool faults; /* assertions, invariants, the trace and model errors */
+  bool ends;   /* deadlocks, and the property of terminal components */
+  bool decided_claims, open_claims;
+};
+
+/* The parts that the searches have decided. */
+static struct parts decided_parts(const struct outcome *run) {
+  const bool is_whole =
+      run->verdict != OUTCOME_INCONCLUSIVE || outcome_gate(run) == SEARCH_VERIFIED;
+  struct parts p = {.decided_claims = true};
+  if (run->n_claims == 0)
+    return (struct parts){.faults = is_whole || run->faultless != NULL, .ends = is_whole};
+  for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++) {
+    p.faults |= c->covers && (is_decided(c) || c->faultless != NULL);
+    p.ends |= c->name == NULL && is_decided(c);
   }
-  if (run->ends_are_errors)
-    add_item(&list,
-             run->system->has_end_states ? "deadlocks (invalid end states)" : "deadlocks");
-  else if (has_safety_search(run))
-    add_item(&list, OUTCOME_SAFETY_TITLE);
-  if (run->components != NULL)
-    add_item(&list, run->components);
-  if (safety && has_trace(run->system))
-    add_item(&list, "the trace");
+  return p;
+}
+
+static void add_parts(const struct outcome *run, struct parts p, const char *deadlocks,
+                      struct list *list) {
+  if (p.faults) {
+    add_count(list, ts_notes(run->system)->n_asserts, "assertion");
+    add_count(list, count_invariants(run->system), "invariant");
+  }
+  if (p.ends && deadlocks != NULL)
+    add_item(list, deadlocks);
+  if (p.ends && run->components != NULL)
+    add_item(list, run->components);
+  if (p.faults && has_trace(run->system))
+    add_item(list, "the trace");
   uint32_t named = 0;
-  for (uint32_t i = 0; i < run->n_claims; i++)
-    if (run->claim[i].name != NULL && !run->claim[i].is_unsearched &&
-        named++ < CHECKED_MAX_CLAIMS)
-      add_item(&list, run->claim[i].description);
-  add_rest(&list, named);
-  if (safety)
-    add_item(&list, "model errors");
+  for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++)
+    if (c->name != NULL && !c->is_unsearched &&
+        (is_decided(c) ? p.decided_claims : p.open_claims) && named++ < CHECKED_MAX_CLAIMS)
+      add_item(list, c->description);
+  add_rest(list, named);
+  if (p.faults)
+    add_item(list, "model errors");
+}
+
+/* Prints the lines "checked" and "looked for", each if it has an item. */
+static void print_checked(const struct outcome *run, FILE *out) {
+  const char *deadlocks = !run->ends_are_errors
+                              ? has_safety_search(run) ? OUTCOME_SAFETY_TITLE : NULL
+                          : run->system->has_end_states ? "deadlocks (invalid end states)"
+                                                        : "deadlocks";
+  const struct parts decided = ended_early(run) ? (struct parts){0} : decided_parts(run);
+  struct list checked = {out, "checked     ", 0}, open = {out, "looked for  ", 0};
+  add_parts(run, decided, deadlocks, &checked);
+  end_list(&checked);
+  add_parts(run,
+            (struct parts){.faults = !decided.faults && (is_covered(run) || ended_early(run)),
+                           .ends = !decided.ends,
+                           .decided_claims = ended_early(run),
+                           .open_claims = true},
+            deadlocks, &open);
   if (ended_early(run))
     fputs("; the search ended at this error", out);
-  end_list(&list);
+  end_list(&open);
+}
+
+/* The outcome may be that of a claim, whose search does not look for deadlocks. */
+void outcome_print_safety(const struct outcome *run, FILE *out) {
+  bool has_deadlocks = run->n_claims == 0 && run->ends_are_errors;
+  for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++)
+    has_deadlocks |= c->name == NULL && c->ends_are_errors;
+  add_parts(run, (struct parts){.faults = true, .ends = true},
+            has_deadlocks ? "deadlocks" : NULL, &(struct list){out, "", 0});
 }
 
 static void add_claim(struct list *list, const char *what, const char *name, uint32_t *named) {
@@ -165,11 +215,11 @@ static void add_labels(const struct outcome *run, struct list *list) {
     add_item(list, "labels 'progress' (--property progress)");
 }
 
-/* Prints the line "not checked". system->unchecked lists properties that the model states but
+/* system->unchecked lists properties that the model states but
  * that no search checks. */
-static void print_unchecked(const struct outcome *run, FILE *out) {
+void outcome_print_not_checked(const struct outcome *run, const char *label, FILE *out) {
   const uint64_t deadlocks = run->result->stats.deadlocks;
-  struct list list = {out, "not checked ", 0};
+  struct list list = {out, label, 0};
   if (!is_covered(run) && !ended_early(run)) {
     add_count(&list, ts_notes(run->system)->n_asserts, "assertion");
     add_count(&list, count_invariants(run->system), "invariant");
@@ -205,7 +255,7 @@ void outcome_print_checked(const struct outcome *run, FILE *out) {
   if (run->result == NULL || run->system == NULL || run->n_answers > 0)
     return;
   print_checked(run, out);
-  print_unchecked(run, out);
+  outcome_print_not_checked(run, "not checked ", out);
 }
 
 void outcome_note_deadlocks(const struct outcome *run, const char *prefix, FILE *out) {

@@ -3,7 +3,6 @@
 #include "report/outcome.h"
 
 #include "base/utf8.h"
-#include "ts/claim.h"
 
 #include <string.h>
 
@@ -26,11 +25,9 @@ static const char *word_of(const struct outcome_claim *c) {
 
 /* Only the counterexample that is shown has been analysed. */
 static const char *remark_of(const struct outcome *run, const struct outcome_claim *c) {
-  if (run->result == NULL || run->result->error.kind != c->error)
-    return c->error == SEARCH_INVALID_END ? OUTCOME_DEADLOCK : "";
-  const struct claim *shown = run->shape->product_of;
-  const bool is_shown = shown != NULL && c->name != NULL && strcmp(shown->name, c->name) == 0;
-  return is_shown || c->error == SEARCH_INVALID_END ? outcome_remark(run) : "";
+  return c->is_shown                      ? outcome_remark(run)
+         : c->error == SEARCH_INVALID_END ? OUTCOME_DEADLOCK
+                                          : "";
 }
 
 void outcome_print_properties(const struct outcome *run, FILE *out, bool color) {
@@ -65,4 +62,14 @@ void outcome_print_totals(const struct outcome *run, FILE *out) {
           number_grouped(t->events).at, number_plural(t->events),
           number_grouped(t->searches).at, t->searches == 1 ? "" : "es",
           number_seconds(t->seconds).at);
+}
+
+void outcome_print_witnesses(const struct outcome *run, const char *gap, FILE *out) {
+  for (uint32_t i = 0, n = 0; i < run->n_claims; i++) {
+    if (run->claim[i].witness_command == NULL)
+      continue;
+    if (n++ == 0)
+      fprintf(out, "%sthis shows how to get there:\n", gap);
+    fprintf(out, "%s\n", run->claim[i].witness_command);
+  }
 }

@@ -328,6 +328,19 @@ static void print_explicit(const struct outcome *run, bool all, FILE *out) {
   print_store_memory(run, all, out);
 }
 
+struct outcome outcome_for_stats(const struct outcome *whole) {
+  if (whole->unfinished == NULL)
+    return *whole;
+  struct outcome run = *whole->unfinished;
+  run.peak_resident = whole->peak_resident;
+  run.memory_limit = whole->memory_limit;
+  run.checkpoints = whole->checkpoints;
+  run.totals = whole->totals;
+  run.audit = whole->audit;
+  run.profile = whole->profile;
+  return run;
+}
+
 void outcome_print_stats(const struct outcome *run, bool all, FILE *out) {
   if (run->result == NULL)
     return;

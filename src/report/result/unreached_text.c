@@ -2,7 +2,7 @@
  *
  * One disabled guard can leave hundreds of statements unreached, in each call of an inline. So
  * the short form names only the first statement of each stretch, once for all calls, and fits
- * on a screen.
+ * on a screen. The shortest form has a count, and the first few statements.
  */
 #include "report/result/unreached.h"
 
@@ -10,13 +10,17 @@
 
 #include <string.h>
 
-enum { MAX_LINES = 11 /* of each list, with its headings */, MAX_CALLS = 6 /* on a line */ };
+enum {
+  MAX_LINES = 11, /* of each list, with its headings */
+  FEW_LINES = 3,  /* of each list in the shortest form */
+  MAX_CALLS = 6   /* on a line */
+};
 
 struct list {
   const struct ts_notes *notes;
   FILE *out;
   const char *heading;
-  bool is_whole;
+  enum outcome_unreached form;
   const char *process; /* of the last heading, or NULL */
   uint32_t n_lines;
   uint32_t n_shown; /* statements; each call counts */
@@ -56,9 +60,11 @@ static void print_pending(struct list *l) {
   l->pending = NULL;
   if (s == NULL)
     return;
-  const bool needs_heading = l->process == NULL || strcmp(l->process, s->process) != 0;
+  const bool is_few = l->form == OUTCOME_FEW_UNREACHED;
+  const bool needs_heading =
+      !is_few && (l->process == NULL || strcmp(l->process, s->process) != 0);
   l->n_lines += needs_heading ? 2 : 1;
-  if (!l->is_whole && l->n_lines > MAX_LINES)
+  if (l->form != OUTCOME_ALL_UNREACHED && l->n_lines > (is_few ? FEW_LINES : MAX_LINES))
     return;
   if (needs_heading)
     fprintf(l->out, "%s%s in %s\n", l->process == NULL ? "\n" : "", l->heading, s->process);
@@ -78,7 +84,8 @@ static void add_statement(void *list, const struct ts_statement *s) {
   struct list *l = list;
   if (is_idle_end(l->notes, s))
     return;
-  if (l->is_whole || l->pending == NULL || !differ_only_in_call(l->pending, s)) {
+  if (l->form == OUTCOME_ALL_UNREACHED || l->pending == NULL ||
+      !differ_only_in_call(l->pending, s)) {
     print_pending(l);
     l->pending = s;
     l->n_calls = l->n_call_lines = 0;
@@ -105,34 +112,44 @@ static void count_statement(void *count, const struct ts_statement *s) {
 }
 
 /* True if it printed anything. */
-static bool print_list(const struct outcome *run, enum unreached_kind kind, bool is_whole,
-                       FILE *out) {
+static bool print_list(const struct outcome *run, enum unreached_kind kind,
+                       enum outcome_unreached form, FILE *out) {
   struct list l = {.notes = ts_notes(run->shape),
                    .out = out,
                    .heading = kind == UNREACHED ? "unreached" : "never possible",
-                   .is_whole = is_whole};
+                   .form = form};
   struct count all = {.notes = l.notes};
-  unreached_each(run, kind == UNREACHED && !is_whole ? UNREACHED_FIRST : kind, add_statement,
-                 &l);
-  print_pending(&l);
   unreached_each(run, kind, count_statement, &all);
-  if (all.n > l.n_shown)
-    fprintf(out, "%s%s more %s %s; -v lists all\n", l.process == NULL ? "\n" : "",
+  if (form == OUTCOME_FEW_UNREACHED && all.n > 0)
+    fprintf(out, "%s %s %s%s\n", number_grouped(all.n).at,
+            all.n == 1 ? "statement is" : "statements are", l.heading,
+            all.n == 1 ? "" : ", beginning with");
+  unreached_each(run,
+                 kind == UNREACHED && form != OUTCOME_ALL_UNREACHED ? UNREACHED_FIRST : kind,
+                 add_statement, &l);
+  print_pending(&l);
+  if (form != OUTCOME_FEW_UNREACHED && all.n > l.n_shown)
+    fprintf(out, "%s%s more %s %s; --details lists all\n", l.process == NULL ? "\n" : "",
             number_grouped(all.n - l.n_shown).at,
             all.n - l.n_shown == 1 ? "statement is" : "statements are", l.heading);
   return all.n > 0;
 }
 
-bool outcome_print_unreached(const struct outcome *run, bool is_whole, FILE *out) {
+bool outcome_print_unreached(const struct outcome *run, enum outcome_unreached form,
+                             FILE *out) {
   if (!unreached_is_known(run))
     return false;
-  const bool has_unreached = print_list(run, UNREACHED, is_whole, out);
-  const bool has_impossible = print_list(run, UNREACHED_NEVER_POSSIBLE, is_whole, out);
+  const bool has_unreached = print_list(run, UNREACHED, form, out);
+  const bool has_impossible = print_list(run, UNREACHED_NEVER_POSSIBLE, form, out);
+  const char *gap = form == OUTCOME_FEW_UNREACHED ? "" : "\n";
   if (run->abstracted != NULL)
-    fputs("\nunder abstraction, unreached statements and vacuous passes may go unnoticed\n",
-          out);
+    fprintf(out,
+            "%sunder abstraction, unreached statements and vacuous passes may go unnoticed\n",
+            gap);
   else if (run->may_omit_unreached)
-    fputs("\nunder symmetry, unreached statements may go unnoticed; --reduce none finds all\n",
-          out);
+    fprintf(
+        out,
+        "%sunder symmetry, unreached statements may go unnoticed; --reduce none finds all\n",
+        gap);
   return has_unreached || has_impossible || run->may_omit_unreached;
 }

@@ -554,6 +554,23 @@ static void print_memory_model(const struct outcome *run, FILE *out) {
     fputs("; --strong orders more than seq_cst", out);
 }
 
+static bool claims_no_error(const struct outcome *run) {
+  return run->verdict != OUTCOME_INCONCLUSIVE && run->result != NULL &&
+         run->result->error.kind == SEARCH_NO_ERROR;
+}
+
+void outcome_print_caveats(const struct outcome *run, FILE *out) {
+  if (claims_no_error(run)) {
+    if (outcome_has_c_outside_state(run))
+      fputs("; assuming that the state determines what its C code does", out);
+    if (run->has_unmatched)
+      fputs(", whatever its \"UnMatched\" memory holds", out);
+    if (run->is_c_untested)
+      fputs(" (not tested)", out);
+  }
+  print_memory_model(run, out);
+}
+
 void outcome_print_sentence(const struct outcome *run, FILE *out) {
   if (run->plain.sentence != NULL && run->plain.verdict == OUTCOME_VIOLATED)
     fputs("the model also fails without weak memory; with it, ", out);
@@ -574,17 +591,9 @@ void outcome_print_sentence(const struct outcome *run, FILE *out) {
     return;
   }
   print_fairness(run, out);
-  if (run->verdict != OUTCOME_INCONCLUSIVE && run->result != NULL &&
-      run->result->error.kind == SEARCH_NO_ERROR) {
+  if (claims_no_error(run))
     fputs(audit_summary_caveat(&run->audit), out);
-    if (outcome_has_c_outside_state(run))
-      fputs("; assuming that the state determines what its C code does", out);
-    if (run->has_unmatched)
-      fputs(", whatever its \"UnMatched\" memory holds", out);
-    if (run->is_c_untested)
-      fputs(" (not tested)", out);
-  }
-  print_memory_model(run, out);
+  outcome_print_caveats(run, out);
 }
 
 const char *outcome_remark(const struct outcome *run) {

@@ -111,7 +111,7 @@ static enum search_fairness excluded_by(const struct cycle *cycle,
                                          : SEARCH_UNFAIR;
 }
 
-/* Lists the idlers, counts the other processes, and finds the weakest fairness that excludes
+/* Lists the idlers, names the other processes, and finds the weakest fairness that excludes
  * the cycle. */
 static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
   const struct ts_shape *shape = f->ts->shape;
@@ -123,7 +123,7 @@ static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
                                       .enabled = f->process[c].enabled,
                                       .is_exempt = f->process[c].is_exempt};
     if (f->process[c].moves)
-      cycle->n_moving++;
+      roster_add(&cycle->moving, idler.name != NULL ? idler.name : shape->component[c].name);
     if (f->process[c].moves || idler.name == NULL)
       continue;
     idle[cycle->n_idle++] = idler;
@@ -140,15 +140,19 @@ static void explain_blocked(const struct analysis *f, struct cycle_idler *idle,
   if (cycle->n_idle > 0)
     ts_explain_waiters(f->ts, f->state, arena, &all);
   struct ts_waiter *blocked = ARENA_ARRAY(arena, all.n, struct ts_waiter);
+  struct ts_waiter *resting = ARENA_ARRAY(arena, all.n, struct ts_waiter);
   for (uint32_t i = 0; i < all.n; i++)
     for (uint32_t k = 0; k < cycle->n_idle; k++) {
       if (idle[k].enabled > 0 || strcmp(idle[k].name, all.at[i].process) != 0)
         continue;
       idle[k].has_ended = all.at[i].has_ended;
+      idle[k].is_waiter = true;
+      resting[cycle->resting.n++] = all.at[i];
       if (!idle[k].has_ended)
         blocked[cycle->blocked.n++] = all.at[i];
     }
   cycle->blocked.at = blocked;
+  cycle->resting.at = resting;
 }
 
 bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct budget *budget,
@@ -186,70 +190,105 @@ const char *cycle_fairness_name(enum search_fairness fairness) {
   return fairness == SEARCH_WEAK ? "weak" : fairness == SEARCH_STRONG ? "strong" : NULL;
 }
 
-static void print_enabled(const struct cycle *cycle, uint32_t enabled, FILE *out) {
-  if (enabled == cycle->length)
-    fputs(", although it could in every state", out);
+static void print_enabled(const struct cycle *cycle, uint32_t enabled, const char *subject,
+                          FILE *out) {
+  if (enabled >= cycle->length)
+    fprintf(out, ", although %s could in every state", subject);
   else
-    fprintf(out, ", although it could in %u of the %u states", enabled, cycle->length);
+    fprintf(out, ", although %s could in %u of the %u states", subject, enabled, cycle->length);
 }
 
 static void print_untaken(const struct cycle *cycle, const struct steps *steps) {
-  enum { MAX_SHOWN = 5 };
-  const int indent = steps->number_width + 2;
-  const uint32_t n = cycle->untaken.n;
-  for (uint32_t i = 0; i < n && i < MAX_SHOWN; i++) {
+  enum { MAX_SHOWN = 3 };
+  const int indent = steps_indent(steps);
+  const uint32_t n = cycle->untaken.n,
+                 n_shown = steps->is_unfolded || n < MAX_SHOWN ? n : MAX_SHOWN;
+  for (uint32_t i = 0; i < n_shown; i++) {
     const struct untaken_option *o = &cycle->untaken.at[i];
-    fprintf(steps->out, "%*s%s%s%s never takes the option at %s:%u", indent + 2, "",
+    fprintf(steps->out, "%*s%s%s%s never takes the option at %s:%u", indent, "",
             style_on(steps->color, STYLE_NAME), o->process, style_off(steps->color),
             steps_file(steps, o->position.file), o->position.line);
-    print_enabled(cycle, o->enabled, steps->out);
-    fprintf(steps->out, ":\n%*s%s\n", indent + 4, "", o->statement);
+    if (!o->is_value)
+      print_enabled(cycle, o->enabled, "it", steps->out);
+    fprintf(steps->out, ":\n%*s%s\n", indent + 2, "", o->statement);
   }
-  if (n > MAX_SHOWN)
-    fprintf(steps->out, "%*sand %u more, which --json lists\n", indent + 2, "", n - MAX_SHOWN);
-  if (n > 0)
-    fprintf(
-        steps->out,
-        "%*shint: fairness applies to processes, not to their options. If this choice is fair "
-        "in\n"
-        "%*sreality, move the option to a process of its own, bound how often the others are\n"
-        "%*staken, or make its fairness a premise of the formula.\n",
-        indent, "", indent + 6, "", indent + 6, "");
+  if (n > n_shown)
+    fprintf(steps->out, "%*sand %u more, which --details lists\n", indent, "", n - n_shown);
 }
 
-static void print_idler(const struct cycle *cycle, const struct cycle_idler *idler,
-                        const struct steps *steps) {
-  fprintf(steps->out, "%*s%s%s%s %s", steps->number_width + 4, "",
-          style_on(steps->color, STYLE_NAME), idler->name, style_off(steps->color),
-          idler->has_ended ? VALUE_ENDED : "never moves");
-  if (idler->enabled > 0)
-    print_enabled(cycle, idler->enabled, steps->out);
-  else if (!idler->has_ended)
-    fputs(", and cannot: it is blocked in every state", steps->out);
-  fputs(idler->is_exempt ? "; --unfair permits that\n" : "\n", steps->out);
+static bool idle_alike(const struct cycle_idler *a, const struct cycle_idler *b) {
+  return a->enabled == b->enabled && a->is_exempt == b->is_exempt &&
+         a->is_waiter == b->is_waiter;
 }
 
-void cycle_print(const struct cycle *cycle, const struct steps *steps) {
+/* Prints a line about the idlers that are like this one, if it is the first of them. */
+static void print_idlers(const struct cycle *cycle, const struct cycle_idler *first,
+                         const struct steps *steps) {
+  struct roster names = {0};
+  for (const struct cycle_idler *i = cycle->idle; i < cycle->idle + cycle->n_idle; i++)
+    if (idle_alike(i, first) && i < first)
+      return;
+    else if (idle_alike(i, first))
+      roster_add(&names, i->name);
+  fprintf(steps->out, "%*s%s%s%s never move%s", steps_indent(steps), "",
+          style_on(steps->color, STYLE_NAME), roster_text(&names).at, style_off(steps->color),
+          names.n == 1 ? "s" : "");
+  if (first->enabled > 0)
+    print_enabled(cycle, first->enabled, names.n == 1 ? "it" : "they", steps->out);
+  else
+    fprintf(steps->out, ", and cannot: %s blocked in every state",
+            names.n == 1 ? "it is" : "they are");
+  fputs(first->is_exempt ? "; --unfair permits that\n" : "\n", steps->out);
+}
+
+static void print_fairness(const struct cycle *cycle, const struct steps *steps) {
   const int indent = steps->number_width + 2;
-  if (cycle->length == 0 || (cycle->constant == 0 && cycle->n_moving + cycle->n_idle == 0))
-    return;
-  fprintf(steps->out, "\n%*sin the cycle%s:\n", indent, "",
-          cycle->is_deadlock ? ", which stays in a deadlock" : "");
-  steps_propositions(steps, "throughout: ", cycle->values, cycle->constant);
-  for (uint32_t i = 0; i < cycle->n_idle; i++)
-    print_idler(cycle, &cycle->idle[i], steps);
-  if (cycle->n_idle == 0 && cycle->n_moving > 0)
-    fprintf(steps->out, "%*severy process moves\n", indent + 2, "");
-  print_untaken(cycle, steps);
   if (cycle->excluded_by != SEARCH_UNFAIR)
     fprintf(steps->out, "%*s%sthis run is %s%s: --fairness %s excludes it\n", indent, "",
             style_on(steps->color, STYLE_WARN),
             cycle->excluded_by == SEARCH_WEAK ? "unfair" : "weakly fair, but strongly unfair",
             style_off(steps->color), cycle_fairness_name(cycle->excluded_by));
-  if (cycle->blocked.n > 0)
-    fprintf(steps->out, "\n%*sblocked throughout, with the values after step %u:\n", indent, "",
+  if (cycle->untaken.n > 0)
+    fprintf(
+        steps->out,
+        "%*shint: fairness applies to processes, not to their options. If this choice is fair "
+        "in reality, move the option to a process of its own, bound how often the others are "
+        "taken, or make its fairness a premise of the formula.\n",
+        indent, "");
+}
+
+static void print_blocked(const struct cycle *cycle, const struct steps *steps) {
+  bool has_stuck = false;
+  for (uint32_t i = 0; i < cycle->resting.n; i++)
+    has_stuck |= waiters_is_stuck(&cycle->resting.at[i]);
+  const int indent = steps->number_width + 2;
+  if (has_stuck && cycle->moving.n > 0)
+    fprintf(steps->out, "%*sblocked throughout (with the values after step %u)\n", indent, "",
             cycle->start);
-  waiters_print(&cycle->blocked, steps);
+  waiters_print_stuck(&cycle->resting, steps, cycle->moving.n > 0 ? indent + 2 : indent);
+  waiters_print_idle(&cycle->resting, steps, indent);
+}
+
+/* The blocked processes come last, since they may be many. */
+void cycle_print(const struct cycle *cycle, const struct steps *steps) {
+  const int indent = steps->number_width + 2;
+  const uint32_t n_moving = cycle->moving.n;
+  if (cycle->length == 0 || (cycle->constant == 0 && n_moving + cycle->n_idle == 0))
+    return;
+  fprintf(steps->out, "%*sin the cycle%s:\n", indent, "",
+          cycle->is_deadlock ? ", which stays in a deadlock" : "");
+  steps_propositions(steps, "throughout: ", cycle->values, cycle->constant);
+  if (cycle->n_idle == 0 && n_moving > 0)
+    fprintf(steps->out, "%*severy process moves\n", indent + 2, "");
+  else if (n_moving > 0)
+    fprintf(steps->out, "%*sonly %s move%s\n", indent + 2, "", roster_text(&cycle->moving).at,
+            n_moving == 1 ? "s" : "");
+  for (uint32_t i = 0; i < cycle->n_idle; i++)
+    if (!cycle->idle[i].is_waiter)
+      print_idlers(cycle, &cycle->idle[i], steps);
+  print_untaken(cycle, steps);
+  print_fairness(cycle, steps);
+  print_blocked(cycle, steps);
 }
 
 static void write_untaken(const struct untaken *untaken, struct json *json) {

@@ -2,6 +2,7 @@
 #ifndef CAIRN_REPORT_CYCLE_H
 #define CAIRN_REPORT_CYCLE_H
 
+#include "report/trail/roster.h"
 #include "report/trail/steps.h"
 #include "report/trail/untaken.h"
 
@@ -13,17 +14,19 @@ struct cycle_idler {
   const char *name;
   uint32_t enabled; /* the number of the cycle's states in which it is enabled */
   bool has_ended;
+  bool is_waiter; /* it is among `resting` of struct cycle */
   bool is_exempt; /* from fairness; known only if it is enabled in some state */
 };
 
 struct cycle {
-  uint32_t length;   /* 0: there is no cycle */
-  uint32_t n_moving; /* processes that move in the cycle */
-  bool is_deadlock;  /* no process can move, and this is no valid end state */
+  uint32_t length;  /* 0: there is no cycle */
+  bool is_deadlock; /* no process can move, and this is no valid end state */
   uint32_t n_idle;
   const struct cycle_idler *idle;
   uint32_t start;            /* the steps before the cycle */
   struct ts_waiters blocked; /* idle processes that are never enabled, at the cycle's start */
+  struct ts_waiters resting; /* the same, and those that have ended */
+  struct roster moving;      /* the processes that move in the cycle */
   enum search_fairness
       excluded_by;            /* the weakest fairness that excludes it, or SEARCH_UNFAIR */
   struct propositions values; /* in the cycle's first state */

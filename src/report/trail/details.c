@@ -5,6 +5,7 @@
  */
 #include "report/trail/details.h"
 
+#include "report/trail/propositions.h"
 #include "ts/product/product.h"
 
 #include <string.h>
@@ -14,7 +15,8 @@ enum { DETAILS_STATEMENTS = 12, DETAILS_REPEATS = 3 };
 
 /* The arrays by inner step share one block. */
 static size_t bytes_for(uint32_t capacity) {
-  return capacity * (sizeof(uint32_t) + sizeof(struct ts_transfer) + 1);
+  return capacity *
+         (sizeof(uint32_t) + sizeof(struct ts_transfer) + sizeof(struct details_select) + 1);
 }
 
 static bool reserve(struct details *d, uint32_t capacity) {
@@ -26,7 +28,8 @@ static bool reserve(struct details *d, uint32_t capacity) {
   budget_free(d->budget, BUDGET_OTHER, d->action, bytes_for(d->capacity));
   d->action = block;
   d->transfer = (void *)(block + capacity);
-  d->rank = (uint8_t *)(d->transfer + capacity);
+  d->select = (void *)(d->transfer + capacity);
+  d->rank = (uint8_t *)(d->select + capacity);
   d->capacity = capacity;
   return true;
 }
@@ -133,14 +136,22 @@ static void note_mark(void *context, const struct ts_mark *mark) {
     raise_rank(d, mark->step, DETAILS_FINAL_GLOBAL);
 }
 
+static void note_select(void *context, uint32_t step, uint32_t slot, int32_t value) {
+  struct details *d = context;
+  d->select[step] = (struct details_select){slot + 1, value};
+  raise_rank(d, step, DETAILS_CHOICE);
+}
+
 static void observe(struct details *d, const uint8_t *before,
                     const struct ts_event_prefix *steps) {
-  const struct ts_observer observer = {note_wrap, note_transfer, note_deed, note_mark, d};
+  const struct ts_observer observer = {note_wrap, note_transfer, note_deed,
+                                       note_mark, note_select,   d};
   d->before = before;
   d->has_messages = d->is_obscure = false;
   d->n_wraps = d->n_marks = 0;
   d->n_unlisted = 0;
   memset(d->transfer, 0, d->n_steps * sizeof *d->transfer);
+  memset(d->select, 0, d->n_steps * sizeof *d->select);
   memset(d->rank, DETAILS_DULL, d->n_steps);
   memset(d->changer, 0, d->ts->shape->n_slots * sizeof *d->changer);
   d->failed = TS_NONE;
@@ -168,6 +179,61 @@ bool details_skim(struct details *d, struct inside *inside, const uint8_t *befor
 void details_read_initial(struct details *d, const uint8_t *state) {
   d->n_steps = d->n_listed = 0;
   observe(d, state, NULL);
+}
+
+/* ---- selects ---- */
+
+static bool is_counting(const struct details *d, uint32_t i) {
+  return d->select[i].slot != 0 &&
+         d->ts->shape->action[d->action[i]].mover->role == TS_BOOKKEEPING;
+}
+
+bool details_is_written(const struct details *d, uint32_t i) {
+  return !steps_is_implicit(d->ts->shape, d->action[i]) && !is_counting(d, i);
+}
+
+static bool only_counts(const struct details *d) {
+  for (uint32_t i = 0; i < d->n_steps; i++)
+    if (details_is_written(d, i))
+      return false;
+  return d->n_steps > 0 && is_counting(d, d->n_steps - 1);
+}
+
+static uint32_t process_of(const struct ts_shape *shape, uint32_t action) {
+  return shape->action[action].n_movers > 0 ? shape->action[action].mover->component : TS_NONE;
+}
+
+/* The last step of a finite run is its error, so that is always shown. */
+bool details_folds(const struct details *d, const struct search_walk *walk) {
+  const struct ts_shape *shape = d->ts->shape;
+  const struct search_trail *trail = walk->trail;
+  if (!only_counts(d) || d->n_wraps > 0 || walk->edge->kind != TS_FINE ||
+      (walk->n == trail->n_events && trail->n_cycle == 0) ||
+      propositions_changed(propositions_read(d->ts, walk->before, walk->before_length),
+                           propositions_read(d->ts, walk->state, walk->length)) != 0)
+    return false;
+  const uint32_t next = walk->n < trail->n_events ? walk->n : trail->n_events - trail->n_cycle;
+  return is_local(shape, d->select[d->n_steps - 1].slot - 1) ||
+         process_of(shape, trail->event[next].action) ==
+             process_of(shape, d->action[d->n_steps - 1]);
+}
+
+void details_select_text(const struct ts_shape *shape, const struct ts_mover *m,
+                         struct details_select select, char text[VALUE_TEXT]) {
+  const uint32_t slot = select.slot - (shape->product_of != NULL ? 0 : 1);
+  const struct ts_scope *scope = &shape->variable[shape->slot[slot].variable].scope;
+  const struct value_name name =
+      value_plain_name(scope, details_cell_name(shape, select.slot - 1).at);
+  snprintf(text, VALUE_TEXT, "%.200s: %.100s = %d", steps_statement(shape, m),
+           value_local_name(scope, name.at), (int)select.value);
+}
+
+const char *details_statement(struct details *d, const struct ts_edge *edge, uint32_t i,
+                              const struct ts_mover *m) {
+  if (d->select[i].slot == 0 || m->role != TS_STATEMENT)
+    return steps_statement_in(d->ts->shape, edge, m);
+  details_select_text(d->ts->shape, m, d->select[i], d->statement);
+  return d->statement;
 }
 
 /* ---- abridging ---- */
@@ -225,13 +291,18 @@ static uint32_t first_statement(const struct details *d) {
 /* The first statement is always shown, and so is one that fails. The moves of a synchronous
  * step are not abridged. */
 uint32_t details_abridge(struct details *d, const struct inside *inside, bool shows_all) {
-  const bool is_long = !shows_all && inside != NULL && d->n_steps > DETAILS_STATEMENTS + 1;
+  const bool shows_counting = shows_all || only_counts(d);
+  uint32_t n_counting = 0;
+  for (uint32_t i = 0; i < d->n_steps && !shows_counting; i++)
+    n_counting += is_counting(d, i) ? 1 : 0;
+  const bool is_long =
+      !shows_all && inside != NULL && d->n_steps - n_counting > DETAILS_STATEMENTS + 1;
   const uint32_t first = first_statement(d);
   uint32_t n_left_out = 0;
   if (is_long)
     select_steps(d, inside);
   for (uint32_t i = 0; i < d->n_steps; i++) {
-    const bool is_written = !steps_is_implicit(d->ts->shape, d->action[i]);
+    const bool is_written = details_is_written(d, i) || (shows_counting && is_counting(d, i));
     if (i == first || i == d->failed || (is_written && !is_long))
       d->rank[i] = DETAILS_SHOWN;
     if (is_written && d->rank[i] != DETAILS_SHOWN)

@@ -7,6 +7,7 @@
 #include "report/trail/steps_label.h"
 #include "ts/describe/value.h"
 
+#include "search/search.h"
 #include "ts/describe/explain.h"
 
 /* Of one event, at most this many different wraps are listed. */
@@ -35,6 +36,12 @@ enum details_rank {
   DETAILS_SHOWN
 };
 
+/* The variable of a `select` that is a loop, and its value before one of the loop's steps. */
+struct details_select {
+  uint32_t slot; /* plus 1; 0 for any other step */
+  int32_t value;
+};
+
 struct details {
   const struct ts *ts;
   struct budget *budget;
@@ -42,14 +49,16 @@ struct details {
   const uint8_t *before;
   uint32_t n_steps, n_listed; /* the inner steps; reports list at most STEPS_INNER */
   uint32_t capacity;
-  uint32_t *action;             /* by inner step */
-  struct ts_transfer *transfer; /* likewise */
-  uint8_t *rank;                /* likewise: enum details_rank */
-  uint32_t *changer;            /* by slot: 1 + the last inner step that changed it, or 0 */
-  uint32_t failed;              /* the first inner step that is known to fail, or TS_NONE */
-  bool is_obscure;              /* the values at that step are not all known */
+  uint32_t *action;              /* by inner step */
+  struct ts_transfer *transfer;  /* likewise */
+  struct details_select *select; /* likewise */
+  uint8_t *rank;                 /* likewise: enum details_rank */
+  uint32_t *changer;             /* by slot: 1 + the last inner step that changed it, or 0 */
+  uint32_t failed;               /* the first inner step that is known to fail, or TS_NONE */
+  bool is_obscure;               /* the values at that step are not all known */
   bool has_messages;
   char message[VALUE_TEXT]; /* the values of the last one, for models that do not trace them */
+  char statement[VALUE_TEXT]; /* the latest result of details_statement() */
   uint32_t n_wraps;
   uint64_t n_unlisted;
   uint64_t n_skimmed; /* statements that details_skim() has examined */
@@ -75,6 +84,20 @@ void details_read_initial(struct details *, const uint8_t *state);
 /* Gives the inner steps that a reader should see the rank DETAILS_SHOWN. Returns how many
  * statements that leaves out. */
 uint32_t details_abridge(struct details *, const struct inside *, bool shows_all);
+
+/* False for an inner step that is no statement of the text: an implicit one, or one that counts
+ * in a select. */
+bool details_is_written(const struct details *, uint32_t i);
+/* True if the walk's latest event, which has been read, does nothing but count in a select, and
+ * no other process or proposition can see that. A report then shows only the select's end. */
+bool details_folds(const struct details *, const struct search_walk *);
+/* The statement of a mover in inner step i; the end of a select has its value. Valid until the
+ * next call. */
+const char *details_statement(struct details *, const struct ts_edge *, uint32_t i,
+                              const struct ts_mover *);
+/* "select(n : 0 .. N): n = 2", given the mover that ends the select. */
+void details_select_text(const struct ts_shape *, const struct ts_mover *,
+                         struct details_select, char text[VALUE_TEXT]);
 
 /* True if the claim raised the fault. It reads the state before the event. */
 bool details_blames_claim(const struct ts_shape *, uint32_t fault);

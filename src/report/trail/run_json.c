@@ -124,7 +124,7 @@ static void write_move(struct writer *w, const struct ts_edge *edge, const struc
   json_put_string(json, "from", m->from);
   json_put_string(json, "to", m->to);
   json_put_string(json, "statement",
-                  w->form == RUN_JSON_PAGE ? steps_statement_in(w->ts->shape, edge, m)
+                  w->form == RUN_JSON_PAGE ? details_statement(w->details, edge, inner, m)
                                            : steps_stable_statement(w->ts->shape, m));
   if (w->form == RUN_JSON_PAGE) {
     json_put_bool(json, "shown", w->details->rank[inner] == DETAILS_SHOWN);
@@ -195,11 +195,14 @@ static void write_propositions(struct writer *w) {
 
 /* ---- the run ---- */
 
-static void write_step(struct writer *w, uint32_t n, const struct ts_edge *edge,
-                       const uint8_t *state) {
+static void write_step(struct writer *w, const struct search_walk *walk) {
+  const struct ts_edge *edge = walk->edge;
+  const uint8_t *state = walk->state;
   char text[VALUE_TEXT] = "";
   json_open_object(w->json, NULL, false);
-  json_put_unsigned(w->json, "step", n);
+  json_put_unsigned(w->json, "step", walk->n);
+  if (w->form == RUN_JSON_PAGE)
+    json_put_bool(w->json, "folded", details_folds(w->details, walk));
   wording_event(w->ts->shape, edge->event, w->previous, text, sizeof text);
   json_put_string(w->json, "text", *text == '\0' ? NULL : text);
   write_moves(w, edge);
@@ -239,7 +242,7 @@ static void write_walked(struct writer *w, const struct search_walk *walk) {
     write_values(w, "initial_propositions", walk->state, walk->length);
     json_open_array(w->json, "steps", false);
   } else if (is_shown) {
-    write_step(w, walk->n, walk->edge, walk->state);
+    write_step(w, walk);
   }
   if (walk->edge == NULL || walk->edge->kind != TS_MODEL_ERROR) {
     ts_copy(w->ts->shape, w->previous, walk->state, walk->length);

@@ -239,13 +239,19 @@ static void add_action(struct sequence *s, const struct ts_edge *edge, uint32_t 
     add_operation(s, &op);
   else if (d->rank[i] == DETAILS_SHOWN ||
            (s->has_fault && d->failed == TS_NONE && i + 1 == d->n_steps))
-    add_row(s, SEQUENCE_LOCAL, op.column,
-            steps_statement_in(s->ts->shape, edge, action->mover));
+    add_row(
+        s, SEQUENCE_LOCAL, op.column,
+        arena_printf(s->arena, "%s", details_statement(s->details, edge, i, action->mover)));
 }
 
-static void add_event(struct sequence *s, const struct ts_edge *edge, const uint8_t *after) {
+static void add_event(struct sequence *s, const struct search_walk *walk,
+                      const uint8_t *after) {
+  const struct ts_edge *edge = walk->edge;
   char text[256];
   details_read(s->details, s->inside, s->previous, s->length, edge->event);
+  if (details_folds(s->details, walk) &&
+      (s->filter == NULL || s->filter->names[FILTER_VARIABLE].n == 0))
+    return;
   s->passes = filter_passes(s->filter, s->details, edge, after);
   s->has_fault = edge->kind != TS_FINE;
   s->channel = NULL;
@@ -329,7 +335,7 @@ static void add_step(struct sequence *s, const struct search_walk *walk) {
       walk->edge != NULL && walk->edge->kind == TS_MODEL_ERROR ? NULL : walk->state;
   s->step = walk->n;
   if (walk->edge != NULL)
-    add_event(s, walk->edge, after);
+    add_event(s, walk, after);
   else
     details_read_initial(s->details, walk->state);
   add_wraps(s);

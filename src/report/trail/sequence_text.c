@@ -55,21 +55,17 @@ static void put(struct canvas *c, uint32_t at, uint32_t end, const char *text) {
     c->line[at + n - 1] = '~';
 }
 
-/* Likewise for the label of a row. A send keeps its number. */
+/* Likewise for the label of a row. That of a message is never cut: if it does not fit, it gets
+ * a line of its own, and a send keeps only its number here. */
 static void put_label(struct canvas *c, uint32_t at, uint32_t end,
                       const struct sequence_row *row) {
-  const char *tail = row->tail;
-  const uint32_t n = (uint32_t)strlen(tail);
+  const char *number = row->tail + strspn(row->tail, " ");
   end = end < c->size ? end : c->size;
   c->has_label = at + strlen(row->text) <= end;
-  if (c->has_label || at + n > end + 1) {
+  if (c->has_label || !sequence_is_message(row))
     put(c, at, end, row->text);
-  } else if (at + n + 2 > end) {
-    put(c, at, end, n > 0 ? tail + 1 : row->text);
-  } else {
-    put(c, at, end - n, row->text);
-    put(c, end - n, end, tail);
-  }
+  else if (at + strlen(number) <= end)
+    put(c, at, end, number);
 }
 
 static uint32_t lane_x(const struct column *column, uint32_t lane) {
@@ -195,7 +191,7 @@ static void draw_remark(struct canvas *c, const struct sequence_row *row) {
   print_line(c);
 }
 
-/* Repeats a label that has been cut, on as many lines as it needs. */
+/* Draws a label that did not fit beside its arrow, on as many lines as it needs. */
 static void draw_whole(struct canvas *c, const struct sequence_row *row) {
   const uint32_t length = (uint32_t)strlen(row->text), own = c->column[row->column].x + 2;
   const uint32_t at = own + length <= c->size           ? own

@@ -17,6 +17,9 @@
 #define STEPS_MAX_NAME      24
 
 #define STEPS_COLUMNS 96 /* where there is no terminal */
+/* On a terminal, the name of the only file is repeated if it takes at most this part of a line.
+ */
+#define FILE_PART     6
 
 /* ---- values ---- */
 
@@ -33,7 +36,7 @@ struct list {
   uint32_t n_full; /* lines */
 };
 
-/* Adds one item, on a new line where it would pass the margin. */
+/* Adds one item, on a new line where it or the comma after it would pass the margin. */
 static void list_add(struct list *list, const char *name, const char *text) {
   FILE *out = list->steps->out;
   bool color = list->steps->color;
@@ -42,7 +45,7 @@ static void list_add(struct list *list, const char *name, const char *text) {
     fprintf(out, "%*s%s", list->indent, "", list->label == NULL ? "" : list->label);
     list->indent += list->label == NULL ? 0 : (int)strlen(list->label);
     list->column = list->indent;
-  } else if (list->column + width + 2 > list->steps->columns) {
+  } else if (list->column + width + 3 > list->steps->columns) {
     fprintf(out, ",\n%*s", list->indent, "");
     list->n_full++;
     list->column = list->indent;
@@ -310,11 +313,32 @@ const char *steps_file(const struct steps *steps, const char *file) {
   return file != NULL && n > 0 && strncmp(file, steps->folder, n) == 0 ? file + n : file;
 }
 
+static const char *find_only_file(const struct steps *steps) {
+  const struct ts_shape *shape = steps->ts->shape;
+  if (steps->folder == NULL || terminal_columns(steps->out) == 0 ||
+      (int)strlen(steps_file(steps, steps->folder)) <= steps->columns / FILE_PART)
+    return NULL;
+  for (const struct ts_action *a = shape->action; a < shape->action + shape->n_actions; a++)
+    for (const struct ts_mover *m = a->mover; m < a->mover + a->n_movers; m++)
+      if (m->position.file != NULL && strcmp(m->position.file, steps->folder) != 0)
+        return NULL;
+  return steps->folder;
+}
+
+void steps_print_place(const struct steps *steps, const struct ts_position *position) {
+  if (steps->only_file != NULL && strcmp(position->file, steps->only_file) == 0)
+    fprintf(steps->out, "line %u", position->line);
+  else
+    fprintf(steps->out, "%s:%u", position->file, position->line);
+}
+
 static int position_text(const struct steps *steps, const struct ts_mover *m, char *text,
                          size_t size) {
   struct ts_mover shown = *m;
   shown.position.file = steps_file(steps, m->position.file);
-  return steps_position_text(&shown, text, size);
+  if (steps->only_file == NULL || m->position.file == NULL)
+    return steps_position_text(&shown, text, size);
+  return snprintf(text, size, "line %u", m->position.line);
 }
 
 bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budget *budget) {
@@ -322,6 +346,7 @@ bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budg
   *steps =
       (struct steps){.ts = ts, .out = out, .columns = steps_columns(out), .number_width = 4};
   find_folder(steps);
+  steps->only_file = find_only_file(steps);
   for (uint32_t a = 0; a < shape->n_actions; a++)
     for (uint32_t m = 0; m < shape->action[a].n_movers; m++) {
       const struct ts_mover *mover = &shape->action[a].mover[m];
@@ -362,14 +387,14 @@ void steps_close(struct steps *steps, struct budget *budget) {
 
 /* Prints one mover's line. The process and position are omitted if they repeat those of `last`,
  * which is NULL on the first line of a step. */
-static void print_mover(const struct steps *steps, const struct ts_edge *edge,
-                        const char *number, const struct ts_mover *m,
-                        const struct ts_mover *last, bool follows_gap) {
+static void print_mover(const struct steps *steps, const char *statement, const char *number,
+                        const struct ts_mover *m, const struct ts_mover *last,
+                        bool follows_gap) {
   const struct ts_shape *shape = steps->ts->shape;
   char position[STEPS_POSITION_SIZE], before[STEPS_POSITION_SIZE] = "", text[600];
   const char *name = steps_mover(shape, m);
   position_text(steps, m, position, sizeof position);
-  steps_mover_text(shape, m, steps_statement_in(shape, edge, m), text, sizeof text);
+  steps_mover_text(shape, m, statement, text, sizeof text);
   if (last != NULL && strcmp(name, steps_mover(shape, last)) == 0) {
     name = "";
     position_text(steps, last, before, sizeof before);
@@ -381,17 +406,20 @@ static void print_mover(const struct steps *steps, const struct ts_edge *edge,
           position, style_off(steps->color), follows_gap ? "… " : "", text);
 }
 
-static void print_fault(const struct steps *steps, const struct ts_edge *edge) {
+static void print_fault(const struct steps *steps, uint64_t number,
+                        const struct ts_edge *edge) {
   const struct ts_shape *shape = steps->ts->shape;
   if (edge->kind == TS_FINE || edge->fault >= shape->n_faults)
     return;
   const struct ts_fault *fault = &shape->fault[edge->fault];
-  fprintf(steps->out, "%*s%s%s: %s%s", steps_indent(steps), "",
-          style_on(steps->color, STYLE_BAD), steps_fault_kind(fault, edge), fault->message,
-          style_off(steps->color));
-  if (fault->position.file != NULL)
-    fprintf(steps->out, " (%s:%u)", fault->position.file, fault->position.line);
-  fputc('\n', steps->out);
+  if (!steps->omits_last_fault || number != steps->n_events) {
+    fprintf(steps->out, "%*s%s%s: %s%s", steps_indent(steps), "",
+            style_on(steps->color, STYLE_BAD), steps_fault_kind(fault, edge), fault->message,
+            style_off(steps->color));
+    if (fault->position.file != NULL)
+      fprintf(steps->out, " (%s:%u)", fault->position.file, fault->position.line);
+    fputc('\n', steps->out);
+  }
   const struct ts_mover *culprit = details_culprit(steps->details, edge);
   if (culprit != NULL)
     steps_print_calls(culprit->call, steps_indent(steps), steps->out);
@@ -449,15 +477,17 @@ static void print_movers(const struct steps *steps, uint64_t number, const struc
   for (uint32_t i = 0; i < n; i++) {
     const bool joins = n_left_out > 0 && i < steps->inside->n_steps;
     const bool is_hidden = steps->details->rank[i] != DETAILS_SHOWN;
-    follows_gap |= is_hidden && !steps_is_implicit(shape, action[i]);
+    follows_gap |= is_hidden && details_is_written(steps->details, i);
     if (is_hidden || (joins && last != NULL && continue_output(steps, i, &is_open)))
       continue;
     fputs(is_open ? "\n" : "", steps->out);
     is_open = false;
     for (uint32_t m = 0; m < shape->action[action[i]].n_movers; m++) {
-      print_mover(steps, edge, label, &shape->action[action[i]].mover[m], last, follows_gap);
+      const struct ts_mover *mover = &shape->action[action[i]].mover[m];
+      print_mover(steps, details_statement(steps->details, edge, i, mover), label, mover, last,
+                  follows_gap);
       follows_gap = false;
-      last = &shape->action[action[i]].mover[m];
+      last = mover;
       label = "";
     }
     if (!(joins && continue_output(steps, i, &is_open)))
@@ -514,7 +544,7 @@ static void print_step(const struct steps *steps, uint64_t number, const struct 
     fprintf(steps->out, "%*s= %s\n", steps_indent(steps), "", remarks->at[i].text);
   print_wraps(steps);
   print_marks(steps);
-  print_fault(steps, edge);
+  print_fault(steps, number, edge);
   if (after == NULL)
     return;
   if (steps->full)
@@ -569,11 +599,23 @@ static void print_propositions(struct steps *steps, uint32_t n, const uint8_t *s
   steps->values = values;
 }
 
-/* Prints step n unless it is left out or filtered, in which case its wraps are counted. Returns
+/* True if the step that steps->details has read only counts in a select, whose last step will
+ * show the result. A filter may ask for the values on the way. */
+static bool is_folded(const struct steps *steps, const struct search_walk *walk) {
+  const struct remarks *remarks = &steps->remarks;
+  const uint32_t remark = remarks_from(remarks, walk->n);
+  return !steps->is_unfolded && details_folds(steps->details, walk) &&
+         (steps->filter == NULL || steps->filter->names[FILTER_VARIABLE].n == 0) &&
+         (remark == remarks->n || remarks->at[remark].step != walk->n);
+}
+
+/* Prints a step unless it is left out or filtered, in which case its wraps are counted. Returns
  * whether it was printed. */
-static bool replay_event(struct steps *steps, uint32_t n, const struct ts_edge *edge,
+static bool replay_event(struct steps *steps, const struct search_walk *walk,
                          const uint8_t *after) {
   const struct details *d = steps->details;
+  const struct ts_edge *edge = walk->edge;
+  const uint32_t n = walk->n;
   const bool is_skipped = n >= steps->skip_from && n < steps->skip_to;
   if (n == steps->skip_from && n < steps->skip_to)
     fprintf(steps->out, "%*s  … %s steps left out …\n", steps->number_width, "",
@@ -586,7 +628,7 @@ static bool replay_event(struct steps *steps, uint32_t n, const struct ts_edge *
     steps->n_unsearched++;
     return false;
   }
-  if (!is_skipped && filter_passes(steps->filter, d, edge, after)) {
+  if (!is_skipped && !is_folded(steps, walk) && filter_passes(steps->filter, d, edge, after)) {
     print_step(steps, n, edge, after);
     steps->n_shown++;
     return true;
@@ -629,7 +671,7 @@ static void print_walked(struct steps *steps, const struct search_walk *walk) {
     print_wraps(steps);
     steps_initial_state(steps, walk->state);
   }
-  const bool is_shown = walk->edge == NULL || replay_event(steps, walk->n, walk->edge, after);
+  const bool is_shown = walk->edge == NULL || replay_event(steps, walk, after);
   if (after != NULL) {
     if (is_shown)
       print_propositions(steps, walk->n, walk->state, walk->length);

@@ -24,11 +24,16 @@ struct steps {
   const struct ts *ts;
   FILE *out;
   bool full; /* whole states instead of changes, and all statements */
+  bool
+      is_unfolded; /* each counting step of a select, and each blocked process, has its lines */
+  bool omits_last_fault; /* the verdict that follows the steps says it */
   bool color;
   int columns; /* the line width, from steps_columns() */
   int process_width, position_width, number_width;
   const char *folder; /* its first folder_length bytes begin the file of every statement */
   size_t folder_length;
+  const char
+      *only_file; /* of all statements, if a terminal has no room to repeat it; or NULL */
   /* For steps_replay(): steps in [skip_from, skip_to) are left out. */
   uint32_t skip_from, skip_to;
   uint32_t n_events, n_cycle;  /* of the trail; n_cycle is 0 if it has no cycle */
@@ -60,6 +65,9 @@ static inline int steps_indent(const struct steps *steps) {
 
 /* A file, or NULL, as columns show it: without the folder that all statements share. */
 const char *steps_file(const struct steps *, const char *file);
+
+/* "m.pml:7", or "line 7" in `only_file`. The position must have a file. */
+void steps_print_place(const struct steps *, const struct ts_position *);
 
 /* Prints a state. Unless `full` is set, zero variables and empty channels are omitted, and the
  * equal elements of an array are listed as one. */

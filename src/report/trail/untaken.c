@@ -4,12 +4,16 @@
  * that the cycle only leaves by other statements. Many have nothing to do with the property, so
  * short searches from the cycle select those that let a constant proposition change. They run
  * in the model without its claim, and nothing here affects a verdict.
+ *
+ * A select that is a loop counts as one choice. Its end is a statement of its own for each
+ * value, and the states to which its counting leads are treated like those of the cycle.
  */
 #include "report/trail/untaken.h"
 
 #include "ts/events.h"
 #include "ts/list.h"
 #include "ts/product/product.h"
+#include "ts/product/shape.h"
 
 #include "base/bits.h"
 #include "base/guard.h"
@@ -24,6 +28,7 @@ enum {
   MAX_BYTES = 1 << 22,  /* of all states */
   MAX_WORK = 1 << 19,   /* steps of all events that are looked at */
   WORK_PER_TICK = 4096, /* of a long event */
+  MAX_COUNTED = 1000,   /* states that the counting of selects adds to those of the cycle */
   MAX_CANDIDATES = 64
 };
 
@@ -34,6 +39,7 @@ struct visited {
 
 struct candidate {
   const struct ts_mover *mover;
+  struct details_select select;
   uint32_t enabled;
 };
 
@@ -42,9 +48,10 @@ struct survey {
   const struct claim *claim;
   struct arena *arena;
   struct inside inside;
+  struct details *details;
   struct list next;
   struct search_walk walk;
-  bool is_closed; /* these three */
+  bool is_closed; /* these four */
   uint64_t work, random;
   uint64_t constant, letter;   /* the constant propositions, and their values */
   struct pair_map taken, left; /* by the cycle: (process, statement) and (process, location) */
@@ -54,9 +61,11 @@ struct survey {
   struct {
     struct visited *at;
     uint32_t n, capacity;
-  } states; /* those of the cycle, and then those of the latest search */
-  uint32_t n_cycle;
-  uint64_t executed; /* candidates, by the latest event */
+  } states;                     /* those of the cycle, and then those of the latest search */
+  uint32_t n_cycle, n_counted;  /* the last n_counted of the cycle's are reached by counting */
+  uint64_t executed;            /* candidates, by the latest event */
+  bool only_counts;             /* the latest event does nothing but count in a select */
+  struct details_select select; /* of the statement being visited */
 };
 
 /* ---- statements ---- */
@@ -66,7 +75,7 @@ static bool has_statements(const struct survey *s) {
 }
 
 static uint64_t statement_of(const struct survey *s, const struct ts_mover *m) {
-  return has_statements(s) ? m->statement
+  return has_statements(s) ? (uint64_t)(uint32_t)s->select.value << 32 | m->statement
                            : (uint64_t)m->position.line << 32 | m->position.column;
 }
 
@@ -100,25 +109,49 @@ static void note_enabled(struct survey *s, const struct ts_mover *m) {
       !has(&s->taken, m->component, statement) && !has(&s->numbers, m->component, statement) &&
       s->n_candidates < MAX_CANDIDATES) {
     pair_map_add(s->arena, &s->numbers, m->component, statement, s->n_candidates);
-    s->candidate[s->n_candidates++].mover = m;
+    s->candidate[s->n_candidates++] = (struct candidate){m, s->select, 0};
   }
   note_executed(s, m);
 }
 
-/* Visits the statements of an event of `ts`, which is the model or its product. Those that are
- * exempt from fairness are left out. */
-static void visit_event(struct survey *s, const struct ts *ts, const uint8_t *state,
-                        uint32_t length, struct ts_event event,
+static void note_enabled_end(struct survey *s, const struct ts_mover *m) {
+  if (s->select.slot != 0)
+    note_enabled(s, m);
+}
+
+static bool has_select(const struct survey *s) {
+  for (uint32_t i = 0; i < s->inside.n_steps; i++) {
+    const uint32_t a = inside_action(&s->inside, i);
+    if (a < s->model->shape->n_actions && s->model->shape->action[a].n_movers > 0 &&
+        s->model->shape->action[a].mover->is_select)
+      return true;
+  }
+  return false;
+}
+
+/* Visits the statements of an event of the model. Those that are exempt from fairness are left
+ * out. */
+static void visit_event(struct survey *s, const uint8_t *state, uint32_t length,
+                        struct ts_event event,
                         void (*visit)(struct survey *, const struct ts_mover *)) {
   const struct ts_shape *shape = s->model->shape;
   uint32_t action[STEPS_INNER];
-  const bool is_traced = inside_read(&s->inside, ts, state, length, event);
+  const bool is_traced = inside_read(&s->inside, s->model, state, length, event);
+  const bool selects = is_traced && has_select(s);
   const uint32_t n =
-      is_traced ? s->inside.n_steps : steps_inner(ts, NULL, state, length, event, action);
+      is_traced ? s->inside.n_steps : steps_inner(s->model, NULL, state, length, event, action);
+  if (selects)
+    details_read(s->details, &s->inside, state, length, event);
   s->work += n + event.choice + 1;
   s->executed = 0;
+  s->only_counts = selects;
   for (uint32_t i = 0; i < n; i++) {
     const uint32_t a = is_traced ? inside_action(&s->inside, i) : action[i];
+    const bool is_known = selects && i < s->details->n_steps;
+    s->select = is_known ? s->details->select[i] : (struct details_select){0};
+    if (s->select.slot != 0 && !details_is_written(s->details, i))
+      continue;
+    s->only_counts = false;
     for (uint32_t k = 0; a < shape->n_actions && k < shape->action[a].n_movers; k++) {
       const struct ts_mover *m = &shape->action[a].mover[k];
       if (m->component != TS_NONE && m->position.file != NULL && !m->is_exempt)
@@ -163,28 +196,51 @@ static uint64_t letter_of(const struct survey *s, const uint8_t *state, uint32_t
 
 /* ---- the cycle ---- */
 
-static bool read_cycle(struct survey *s, const struct ts *product, uint32_t start) {
+/* A product repeats each event of the model for each edge of the claim, and adds a step in
+ * which no process moves. */
+static bool read_cycle(struct survey *s, uint32_t start) {
   struct search_walk *walk = &s->walk;
   while (search_walk_next(walk)) {
     if (walk->n <= start)
       continue;
     const uint8_t *state = ts_product_system(walk->before);
-    visit_event(s, product, walk->before, walk->before_length, walk->edge->event, note_taken);
-    if (s->work >= MAX_WORK ||
-        !keep(s, s->n_cycle++, state, walk->before_length - (uint32_t)(state - walk->before)))
+    const uint32_t length = walk->before_length - (uint32_t)(state - walk->before);
+    struct ts_event event = walk->edge->event;
+    event.choice /= product_max_edges(s->claim);
+    if (event.action < s->model->shape->n_actions)
+      visit_event(s, state, length, event, note_taken);
+    if (s->work >= MAX_WORK || !keep(s, s->n_cycle++, state, length))
       return false;
   }
   return !walk->has_failed;
 }
 
+/* Adds a state to those of the cycle, unless `known` has it. */
+static void add_counted(struct survey *s, struct pair_map *known, const uint8_t *state,
+                        uint32_t length) {
+  const uint64_t hash = XXH3_64bits(state, length);
+  if (s->n_counted == MAX_COUNTED || has(known, hash, 0) || !keep(s, s->n_cycle, state, length))
+    return;
+  add(s->arena, known, hash, 0);
+  s->n_cycle++;
+  s->n_counted++;
+}
+
 static void find_candidates(struct survey *s) {
+  struct pair_map known = {0};
+  for (uint32_t i = 0; i < s->n_cycle; i++)
+    add(s->arena, &known, XXH3_64bits(s->states.at[i].state, s->states.at[i].length), 0);
   for (uint32_t i = 0; i < s->n_cycle; i++) {
     const struct visited v = s->states.at[i];
+    const bool is_counted = i >= s->n_cycle - s->n_counted;
     struct ts_events events = ts_events_of(s->model, v.state, v.length, &s->next.batch);
     uint64_t enabled = 0;
     while (next_event(s, &events)) {
-      visit_event(s, s->model, v.state, v.length, events.edge->event, note_enabled);
+      visit_event(s, v.state, v.length, events.edge->event,
+                  is_counted ? note_enabled_end : note_enabled);
       enabled |= s->executed;
+      if (s->only_counts && events.edge->kind == TS_FINE && s->n_candidates < MAX_CANDIDATES)
+        add_counted(s, &known, events.row, events.edge->length);
     }
     for (uint32_t k = 0; k < s->n_candidates; k++)
       s->candidate[k].enabled += (uint32_t)(enabled >> k & 1);
@@ -216,7 +272,7 @@ static bool search_with(struct survey *s, uint64_t allowed, struct arena *scratc
       const uint32_t length = events.edge->length;
       if (events.edge->kind == TS_MODEL_ERROR || has(&seen, XXH3_64bits(events.row, length), 0))
         continue;
-      visit_event(s, s->model, v.state, v.length, events.edge->event, note_executed);
+      visit_event(s, v.state, v.length, events.edge->event, note_executed);
       if ((s->executed & ~allowed) != 0 || (i < s->n_cycle && s->executed == 0))
         continue;
       if (letter_of(s, events.row, length) != s->letter)
@@ -267,10 +323,13 @@ static struct untaken describe(const struct survey *s, uint64_t selected) {
     char text[VALUE_TEXT];
     if (!bits_test(&selected, i))
       continue;
-    steps_mover_text(shape, m, steps_statement(shape, m), text, sizeof text);
-    *ARENA_PUSH(s->arena, &all) =
-        (struct untaken_option){steps_mover(shape, m), arena_printf(s->arena, "%s", text),
-                                m->position, s->candidate[i].enabled};
+    if (s->candidate[i].select.slot != 0)
+      details_select_text(shape, m, s->candidate[i].select, text);
+    else
+      steps_mover_text(shape, m, steps_statement(shape, m), text, sizeof text);
+    *ARENA_PUSH(s->arena, &all) = (struct untaken_option){
+        steps_mover(shape, m), arena_printf(s->arena, "%s", text), m->position,
+        s->candidate[i].enabled, s->candidate[i].select.slot != 0};
   }
   return all;
 }
@@ -283,6 +342,7 @@ static void close_survey(void *survey) {
   s->is_closed = true;
   search_walk_close(&s->walk);
   inside_close(&s->inside);
+  details_close(s->details);
   list_free(&s->next);
 }
 
@@ -299,9 +359,10 @@ struct untaken untaken_find(const struct ts *product, const struct search_trail 
   arena_at_close(arena, close_survey, s);
   search_walk_open(&s->walk, product, trail, budget);
   uint64_t selected = 0;
-  if (list_open(&s->next, s->model->shape, ROWS, budget) &&
-      inside_open(&s->inside, product, budget) &&
-      read_cycle(s, product, trail->n_events - trail->n_cycle)) {
+  s->details = details_open(s->model, budget);
+  if (s->details != NULL && list_open(&s->next, s->model->shape, ROWS, budget) &&
+      inside_open(&s->inside, s->model, budget) &&
+      read_cycle(s, trail->n_events - trail->n_cycle)) {
     s->next.batch.tick = tick;
     s->next.batch.context = s;
     find_candidates(s);

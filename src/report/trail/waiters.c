@@ -1,130 +1,227 @@
 /* waiters.c - blocked processes and what they wait for, as text and as JSON.
  *
- * A waiter is a process in a deadlock, or one that is blocked throughout a cycle. A need is one
- * of its `blocked` entries.
+ * A waiter is a process in a deadlock, or one that is blocked throughout a cycle. An option is
+ * one of its `blocked` entries.
  */
 #include "report/trail/waiters.h"
 
 #include "report/format/style.h"
+#include "report/trail/roster.h"
 #include "ts/describe/value.h"
 
 #include <string.h>
 
-#define WAITERS_TEXT 700u /* longest text about one process; more is cut */
+/* ---- instances that wait alike ---- */
+
+static bool is_same_text(const char *a, const char *b) {
+  return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
+}
+
+static bool is_same_place(const struct ts_position *a, const struct ts_position *b) {
+  return a->line == b->line && a->column == b->column && is_same_text(a->file, b->file);
+}
+
+/* True if they wait at the same statements, for reasons that differ at most in their numbers.
+ * Without owners, as in DVE, each instance has a text of its own. */
+static bool wait_alike(const struct ts_waiter *a, const struct ts_waiter *b) {
+  if (!waiters_is_stuck(a) || !waiters_is_stuck(b) ||
+      !roster_are_alike(a->process, b->process) || !is_same_text(a->label, b->label) ||
+      a->n_blocked != b->n_blocked ||
+      (a->owner != NULL && !is_same_place(&a->position, &b->position)))
+    return false;
+  for (uint32_t i = 0; i < a->n_blocked; i++)
+    if (!roster_are_alike(a->blocked[i].sentence, b->blocked[i].sentence) ||
+        !roster_are_alike(a->blocked[i].statement, b->blocked[i].statement) ||
+        (a->owner != NULL && a->blocked[i].call != b->blocked[i].call))
+      return false;
+  return true;
+}
+
+/* The first waiter that waits like this one, which may be itself. */
+static const struct ts_waiter *first_alike(const struct ts_waiters *all,
+                                           const struct ts_waiter *w) {
+  const struct ts_waiter *first = all->at;
+  while (first < w && !wait_alike(first, w))
+    first++;
+  return first;
+}
+
+/* Waiters that are alike. */
+struct group {
+  const struct ts_waiter *first;
+  struct roster names;
+  bool differs; /* what is printed about the first holds for the others with other numbers */
+};
+
+static struct group group_of(const struct ts_waiters *all, const struct ts_waiter *first) {
+  struct group g = {.first = first};
+  for (const struct ts_waiter *w = first; w < all->at + all->n; w++) {
+    if (w != first && !wait_alike(first, w))
+      continue;
+    roster_add(&g.names, w->process);
+    g.differs |= !is_same_place(&first->position, &w->position);
+    for (uint32_t i = 0; i < w->n_blocked; i++)
+      g.differs |= strcmp(first->blocked[i].sentence, w->blocked[i].sentence) != 0;
+  }
+  return g;
+}
 
 /* ---- text ---- */
 
-/* True if the statement need not be printed: it is empty, is not to blame, or contains the
- * condition that the explanation quotes. */
-static bool is_redundant(const struct ts_blocked *need) {
-  const char *end = strstr(need->reason, ", is ");
-  if (end == NULL)
-    end = strstr(need->reason, ", with ");
-  const size_t n = end == NULL ? strlen(need->reason) : (size_t)(end - need->reason);
-  char condition[WAITERS_TEXT];
-  snprintf(condition, sizeof condition, "%.*s", (int)n, need->reason);
-  return *need->statement == '\0' || strncmp(need->reason, "provided ", 9) == 0 ||
-         (n > 0 && strstr(need->statement, condition) != NULL);
+/* True if one sentence can stand for both options. */
+static bool share_sentence(const struct ts_waiter *w, const struct ts_blocked *a,
+                           const struct ts_blocked *b) {
+  return a == b ||
+         (w->owner != NULL && *a->sentence != '\0' && strcmp(a->sentence, b->sentence) == 0 &&
+          a->call == b->call && is_same_text(a->position.file, b->position.file));
 }
 
-static void need_text(const struct ts_blocked *need, char *text, size_t size) {
-  const bool redundant = is_redundant(need);
-  if (*need->reason == '\0')
-    snprintf(text, size, "%s", need->statement);
-  else
-    snprintf(text, size, "%s%sneeds %s", redundant ? "" : need->statement,
-             redundant ? "" : "  ", need->reason);
-}
-
-static void position_text(const struct steps *steps, const struct ts_position *position,
-                          const char *label, char *text, size_t size) {
-  if (position->file == NULL)
-    snprintf(text, size, "%s%s%s", label == NULL ? "" : "(", label == NULL ? "" : label,
-             label == NULL ? "" : ")");
-  else
-    snprintf(text, size, "%s:%u%s%s%s", steps_file(steps, position->file), position->line,
-             label == NULL ? "" : " (", label == NULL ? "" : label, label == NULL ? "" : ")");
-}
-
-struct widths {
-  int process, position;
-};
-
-static void widen(int *width, const char *text) {
-  enum { MAX_WIDTH = 40 };
-  const int n = (int)strlen(text);
-  if (n > *width && n <= MAX_WIDTH)
-    *width = n;
-}
-
-static struct widths measure(const struct ts_waiters *waiters, const struct steps *steps) {
-  struct widths widths = {0, 0};
-  char text[WAITERS_TEXT];
-  for (uint32_t i = 0; i < waiters->n; i++) {
-    const struct ts_waiter *w = &waiters->at[i];
-    position_text(steps, &w->position, w->has_ended ? NULL : w->label, text, sizeof text);
-    widen(&widths.process, w->process);
-    widen(&widths.position, text);
+/* The number of options that share the sentence of this one; 0 if an earlier one does. */
+static uint32_t count_sharing(const struct ts_waiter *w, const struct ts_blocked *option) {
+  uint32_t n = 0;
+  for (const struct ts_blocked *b = w->blocked; b < w->blocked + w->n_blocked; b++) {
+    if (share_sentence(w, option, b) && b < option)
+      return 0;
+    n += share_sentence(w, option, b) ? 1 : 0;
   }
-  return widths;
+  return n;
 }
 
-/* Prints text wrapped between words, with every line starting at `column`. */
-static void print_wrapped(const struct steps *steps, const char *text, int column) {
-  FILE *out = steps->out;
-  int at = column;
-  while (*text != '\0') {
-    const int word = (int)strcspn(text, " ");
-    if (at > column && at + 1 + word > steps->columns) {
-      fprintf(out, "\n%*s", column, "");
-      at = column;
-    } else if (at > column) {
-      fputc(' ', out);
-      at++;
+static bool shows_statement(const struct ts_waiter *w, const struct ts_blocked *option) {
+  return *option->statement != '\0' && !option->is_guard && count_sharing(w, option) == 1;
+}
+
+/* "line 7: " or "lines 7, 9: ", with the file if that is not the one just named. */
+static void print_lines(const struct ts_waiter *w, const struct ts_blocked *option,
+                        const struct steps *steps) {
+  const char *file = option->position.file;
+  uint32_t last = option->position.line;
+  bool has_several = false;
+  if (file == NULL)
+    return;
+  for (const struct ts_blocked *b = option; b < w->blocked + w->n_blocked; b++)
+    has_several |= share_sentence(w, option, b) && b->position.line != last;
+  if (*w->process != '\0' && is_same_text(file, w->position.file))
+    fprintf(steps->out, "line%s %u", has_several ? "s" : "", last);
+  else
+    fprintf(steps->out, "%s:%u", steps_file(steps, file), last);
+  for (const struct ts_blocked *b = option; b < w->blocked + w->n_blocked; b++)
+    if (share_sentence(w, option, b) && b->position.line != last) {
+      last = b->position.line;
+      fprintf(steps->out, ", %u", last);
     }
-    fprintf(out, "%.*s", word, text);
-    at += word;
-    text += word;
-    text += strspn(text, " ");
-  }
-  fputc('\n', out);
+  fputs(": ", steps->out);
 }
 
-/* Prints a line for each blocked statement of a process; the first also names the process. */
-static void print_waiter(const struct ts_waiter *w, const struct widths *widths,
-                         const struct steps *steps) {
-  const int indent = steps->number_width + 2;
-  const int column = indent + widths->process + 2 + widths->position + 2;
-  const uint32_t lines = w->n_blocked > 0 ? w->n_blocked : 1;
-  for (uint32_t i = 0; i < lines; i++) {
-    char position[WAITERS_TEXT], text[WAITERS_TEXT + 40] = "", need[WAITERS_TEXT] = "";
-    const struct ts_position *at = i == 0 ? &w->position : &w->blocked[i].position;
-    position_text(steps, at, i == 0 && !w->has_ended ? w->label : NULL, position,
-                  sizeof position);
-    if (w->n_blocked > 0)
-      need_text(&w->blocked[i], need, sizeof need);
-    snprintf(text, sizeof text, "%s%s%s", i == 0 && w->is_at_end ? "at a valid end" : "",
-             i == 0 && w->is_at_end && w->n_blocked > 0 ? "; " : "", need);
-    fprintf(steps->out, "%*s%s%-*s%s  %s%-*s%s  ", indent, "",
-            style_on(steps->color, STYLE_NAME), widths->process, i == 0 ? w->process : "",
-            style_off(steps->color), style_on(steps->color, STYLE_DIM), widths->position,
-            position, style_off(steps->color));
-    print_wrapped(steps,
-                  w->has_ended    ? VALUE_ENDED
-                  : *text == '\0' ? "has no statement left"
-                                  : text,
-                  column);
-    if (i < w->n_blocked && (i + 1 == lines || w->blocked[i + 1].call != w->blocked[i].call))
-      steps_print_calls(w->blocked[i].call, indent + widths->process + 2, steps->out);
+static void print_options(const struct ts_waiter *w, const struct steps *steps, int indent) {
+  for (const struct ts_blocked *b = w->blocked; b < w->blocked + w->n_blocked; b++) {
+    if (count_sharing(w, b) == 0)
+      continue;
+    const bool has_statement = shows_statement(w, b);
+    fprintf(steps->out, "%*s", indent, "");
+    print_lines(w, b, steps);
+    fprintf(steps->out, "%s%s%s%s\n", has_statement ? b->statement : "",
+            !has_statement ? "" : " is blocked",
+            has_statement && *b->sentence != '\0' ? ": " : "", b->sentence);
+    steps_print_calls(b->call, indent + 2, steps->out);
   }
   if (w->n_more > 0)
-    fprintf(steps->out, "%*sand %u more\n", column, "", w->n_more);
+    fprintf(steps->out, "%*sand %u more\n", indent, "", w->n_more);
 }
 
-void waiters_print(const struct ts_waiters *waiters, const struct steps *steps) {
-  const struct widths widths = measure(waiters, steps);
-  for (uint32_t i = 0; i < waiters->n; i++)
-    print_waiter(&waiters->at[i], &widths, steps);
+/* "P[0] waits at m.pml:7 (idle)". Of a group that differs, it names only the first. */
+static void print_head(const struct group *g, const struct steps *steps, int indent) {
+  const struct ts_waiter *w = g->first;
+  const bool is_plural = g->names.n > 1 && !g->differs;
+  FILE *out = steps->out;
+  fprintf(out, "%*s%s%s%s %s", indent, "", style_on(steps->color, STYLE_NAME),
+          is_plural ? roster_text(&g->names).at : w->process, style_off(steps->color),
+          w->has_ended ? VALUE_ENDED
+          : is_plural  ? "wait"
+                       : "waits");
+  if (w->has_ended)
+    return;
+  if (w->position.file != NULL)
+    fprintf(out, " at %s:%u", steps_file(steps, w->position.file), w->position.line);
+  if (w->label != NULL)
+    fprintf(out, " (%s)", w->label);
+  if (w->is_at_end)
+    fputs(", a valid end", out);
+}
+
+/* A net has no process, and so only options. */
+static void print_group(const struct ts_waiters *all, const struct group *g,
+                        const struct steps *steps, int indent) {
+  const struct ts_waiter *w = g->first;
+  const struct ts_blocked *only =
+      w->n_blocked > 0 && w->n_more == 0 && count_sharing(w, w->blocked) == w->n_blocked
+          ? w->blocked
+          : NULL;
+  FILE *out = steps->out;
+  if (*w->process == '\0') {
+    print_options(w, steps, indent);
+    return;
+  }
+  print_head(g, steps, indent);
+  if (w->n_blocked == 0 && !w->has_ended)
+    fputs(": it has no statement left", out);
+  if (only != NULL && !w->has_ended && shows_statement(w, only))
+    fprintf(out, " for %s", only->statement);
+  if (only != NULL && !w->has_ended && *only->sentence != '\0')
+    fprintf(out, ": %s", only->sentence);
+  fputc('\n', out);
+  if (only != NULL)
+    steps_print_calls(only->call, indent + 2, out);
+  else
+    print_options(w, steps, indent + 2);
+  if (!g->differs)
+    return;
+  struct roster others = {0};
+  for (const struct ts_waiter *other = w + 1; other < all->at + all->n; other++)
+    if (wait_alike(w, other))
+      roster_add(&others, other->process);
+  fprintf(out, "%*slikewise %s%s%s\n", indent + 2, "", style_on(steps->color, STYLE_NAME),
+          roster_text(&others).at, style_off(steps->color));
+}
+
+static void print_alone(const struct ts_waiters *all, const struct ts_waiter *w,
+                        const struct steps *steps, int indent) {
+  print_group(all, &(struct group){.first = w}, steps, indent);
+}
+
+/* A process in the middle of its work is more likely the cause than one that waits for work, at
+ * the head of its loop. */
+void waiters_print_stuck(const struct ts_waiters *all, const struct steps *steps, int indent) {
+  for (int is_at_loop = 0; is_at_loop <= 1; is_at_loop++)
+    for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++) {
+      if (!waiters_is_stuck(w) || w->is_at_loop != is_at_loop)
+        continue;
+      if (steps->is_unfolded) {
+        print_alone(all, w, steps, indent);
+      } else if (first_alike(all, w) == w) {
+        const struct group g = group_of(all, w);
+        print_group(all, &g, steps, indent);
+      }
+    }
+}
+
+void waiters_print_idle(const struct ts_waiters *all, const struct steps *steps, int indent) {
+  struct roster idle = {0}, ended = {0};
+  for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++)
+    if (!waiters_is_stuck(w) && steps->is_unfolded)
+      print_alone(all, w, steps, indent);
+    else if (!waiters_is_stuck(w))
+      roster_add(w->has_ended ? &ended : &idle, w->process);
+  if (idle.n + ended.n == 0)
+    return;
+  fprintf(steps->out, "%*s%s", indent, "", style_on(steps->color, STYLE_DIM));
+  if (idle.n > 0)
+    fprintf(steps->out, "%s wait%s at a valid end%s", roster_text(&idle).at,
+            idle.n == 1 ? "s" : "", ended.n > 0 ? "; " : "");
+  if (ended.n > 0)
+    fprintf(steps->out, "%s %s", roster_text(&ended).at,
+            ended.n == 1 ? VALUE_ENDED : "have ended");
+  fprintf(steps->out, "%s\n", style_off(steps->color));
 }
 
 /* ---- JSON ---- */
@@ -147,12 +244,16 @@ void waiters_write_json(const struct ts_waiters *waiters, struct json *json, con
     json_put_string(json, "label", w->label);
     json_put_bool(json, "valid_end", w->is_at_end);
     json_put_bool(json, "ended", w->has_ended);
+    json_put_bool(json, "loop_head", w->is_at_loop);
+    json_put_string(json, "like",
+                    first_alike(waiters, w) == w ? NULL : first_alike(waiters, w)->process);
     json_open_array(json, "waits", false);
     for (uint32_t k = 0; k < w->n_blocked; k++) {
       json_open_object(json, NULL, true);
       json_put_string(json, "statement", w->blocked[k].statement);
       write_position(json, &w->blocked[k].position);
       json_put_string(json, "needs", w->blocked[k].reason);
+      json_put_string(json, "because", w->blocked[k].sentence);
       steps_write_calls(json, w->blocked[k].call);
       json_close_object(json);
     }

@@ -6,8 +6,16 @@
 
 #include "ts/describe/explain.h"
 
-/* Prints a table in the layout of the steps. */
-void waiters_print(const struct ts_waiters *, const struct steps *);
+/* Prints why each stuck process waits. Instances that wait for the same reason come together,
+ * unless the steps are unfolded. */
+void waiters_print_stuck(const struct ts_waiters *, const struct steps *, int indent);
+/* Prints one line about the processes that are at a valid end or have ended; or, if the steps
+ * are unfolded, why each of them waits. */
+void waiters_print_idle(const struct ts_waiters *, const struct steps *, int indent);
+
+static inline bool waiters_is_stuck(const struct ts_waiter *w) {
+  return !w->is_at_end && !w->has_ended;
+}
 
 void waiters_write_json(const struct ts_waiters *, struct json *, const char *key);
 

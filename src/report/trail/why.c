@@ -4,6 +4,7 @@
 #include "report/format/json.h"
 #include "report/format/style.h"
 #include "report/trail/waiters.h"
+#include "ts/claim.h"
 
 #include <string.h>
 
@@ -85,13 +86,14 @@ static void explain_values(struct analysis *f, const struct search_error *error,
     why->values = ts_explain_property(f->ts, i, f->last, f->arena);
     ts_explain_reads(f->ts, i, f->last, f->arena, &f->reads);
   }
+  why->named_values = f->reads.values != NULL ? f->reads.values : why->values;
   why->writers = writers_find(&request, f->arena);
 }
 
 /* In Promela, an end state can also be invalid for its messages or its trace alone. */
 static bool has_stuck_process(const struct ts_shape *shape, const struct ts_waiters *waiters) {
   for (uint32_t i = 0; i < waiters->n; i++)
-    if (!waiters->at[i].is_at_end && !waiters->at[i].has_ended)
+    if (waiters_is_stuck(&waiters->at[i]))
       return true;
   return ts_notes(shape)->n_statements == 0;
 }
@@ -139,7 +141,7 @@ static bool explain_cycle(const struct ts *ts, const struct search_trail *trail,
                           struct budget *budget, struct arena *arena, struct cycle *cycle) {
   if (!cycle_analyse(ts, trail, budget, arena, true, cycle))
     return false;
-  if (cycle->excluded_by == SEARCH_UNFAIR && cycle->n_moving > 0)
+  if (cycle->excluded_by == SEARCH_UNFAIR && cycle->moving.n > 0)
     cycle->untaken = untaken_find(ts, trail, cycle->constant, budget, arena);
   return true;
 }
@@ -150,7 +152,9 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
               struct arena *arena, struct why *why) {
   const size_t stride = ts_stride(ts->shape) + 8u;
   struct analysis f = {.ts = ts, .arena = arena};
-  *why = (struct why){0};
+  *why = (struct why){.is_of_claim = ts->shape->product_of != NULL &&
+                                     (error->kind == SEARCH_ACCEPTANCE ||
+                                      (error->kind == SEARCH_CLAIM && !error->in_last_event))};
   if (error->kind >= SEARCH_UNBOUNDED)
     return false;
   if (error->kind != SEARCH_NO_ERROR)
@@ -171,8 +175,8 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   if (f.details != NULL)
     explain_error(&f, error, why);
   close_scratch(s);
-  return why->is_stuck || why->is_deadlock || why->values != NULL || why->writers.n > 0 ||
-         why->reordering.rating != NULL;
+  return why->is_stuck || why->is_deadlock || why->is_of_claim || why->values != NULL ||
+         why->writers.n > 0 || why->reordering.rating != NULL;
 }
 
 /* ---- text ---- */
@@ -198,9 +202,9 @@ static void hint_at_end_label(const struct ts_waiters *waiters, const struct ste
     return;
   const int indent = steps->number_width + 2;
   fprintf(steps->out,
-          "\n%*shint: %s waits at the head of its loop. If it may stay there forever,\n"
-          "%*sput the label end: before that loop.\n",
-          indent, "", n == 1 ? idle->process : "each blocked process", indent + 6, "");
+          "%*shint: if %s may wait at the head of its loop forever, put the label end: before "
+          "that loop\n",
+          indent, "", n == 1 ? idle->process : "each blocked process");
 }
 
 /* True if the proctype of the edges [first, end) is active, or some statement runs it. */
@@ -236,52 +240,69 @@ static void hint_at_unstarted(const struct steps *steps) {
 }
 
 void why_print_reordering(const struct why *why, const struct steps *steps) {
-  if (why == NULL || why->reordering.sentence == NULL)
-    return;
-  steps_gap(steps);
-  fprintf(steps->out, "%*s%sreordering:%s %s\n", steps->number_width + 2, "",
-          style_on(steps->color, STYLE_WARN), style_off(steps->color),
-          why->reordering.sentence);
+  if (why != NULL && why->reordering.sentence != NULL)
+    fprintf(steps->out, "%*s%sreordering:%s %s\n", steps->number_width + 2, "",
+            style_on(steps->color, STYLE_WARN), style_off(steps->color),
+            why->reordering.sentence);
 }
 
 /* steps->previous is the last state by then. */
-static void print_ending(const struct why *why, const struct steps *steps) {
-  const int indent = steps->number_width + 2;
-  if (why != NULL && why->values != NULL)
-    fprintf(steps->out, "%*swhere %s\n", steps->number_width + 4, "", why->values);
-  if (why != NULL)
-    writers_print(&why->writers, steps);
+void why_print_state(const struct why *why, const struct steps *steps) {
   steps_print_hidden(steps);
-  if (why == NULL)
-    return;
-  if (why->lacks_channel)
-    fprintf(steps->out, "%*shint: an initialiser creates a channel: chan c = [1] of { byte }\n",
-            indent, "");
-  cycle_print(&why->cycle, steps);
-  if (!why->is_stuck)
+  if (why == NULL || !why->is_stuck)
     return;
   steps_gap(steps);
-  fprintf(steps->out, "%*s%snobody can move%s in this state:\n", indent, "",
+  fprintf(steps->out, "%*s%snobody can move%s in this state:\n", steps->number_width + 2, "",
           style_on(steps->color, STYLE_BAD), style_off(steps->color));
   struct steps last = *steps;
   last.waiters = &why->waiters;
   steps_state(&last, steps->previous, false);
-  if (why->waiters.n > 0)
-    steps_gap(steps);
-  waiters_print(&why->waiters, steps);
+}
+
+/* The verdict gives only the name of a formula in the model. */
+static void print_formula(const struct why *why, const struct steps *steps) {
+  const struct claim *claim = steps->ts->shape->product_of;
+  if (why->is_of_claim && claim->text != NULL && claim->position.file != NULL)
+    fprintf(steps->out, "%*sthe formula is %s (%s:%u)\n", steps->number_width + 2, "",
+            claim->text, steps_file(steps, claim->position.file), claim->position.line);
+}
+
+static void print_deadlock(const struct why *why, const struct steps *steps) {
+  const int indent = steps->number_width + 2;
   const struct ts_position *trace = &why->waiters.unfinished;
+  waiters_print_stuck(&why->waiters, steps, indent);
   if (trace->file != NULL)
     fprintf(steps->out,
             "%*sthe trace is unfinished: it waits at %s:%u, which has no end label\n", indent,
             "", trace->file, trace->line);
+  waiters_print_idle(&why->waiters, steps, indent);
   hint_at_end_label(&why->waiters, steps);
   if (why->is_deadlock)
     hint_at_unstarted(steps);
 }
 
-void why_print(const struct why *why, const struct steps *steps) {
-  print_ending(why, steps);
+void why_print_cause(const struct why *why, const struct steps *steps) {
+  const int indent = steps->number_width + 2;
+  if (why == NULL)
+    return;
+  print_formula(why, steps);
+  if (why->named_values != NULL)
+    fprintf(steps->out, "%*swhere %s\n", indent, "", why->named_values);
   why_print_reordering(why, steps);
+  writers_print(&why->writers, steps);
+  if (why->lacks_channel)
+    fprintf(steps->out, "%*shint: an initialiser creates a channel: chan c = [1] of { byte }\n",
+            indent, "");
+  cycle_print(&why->cycle, steps);
+  if (why->is_stuck)
+    print_deadlock(why, steps);
+}
+
+void why_print(const struct why *why, const struct steps *steps) {
+  why_print_state(why, steps);
+  if (why != NULL && (why->waiters.n > 0 || why->cycle.length > 0))
+    steps_gap(steps);
+  why_print_cause(why, steps);
 }
 
 /* ---- JSON ---- */

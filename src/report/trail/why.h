@@ -19,9 +19,11 @@ struct why {
   bool is_stuck;             /* the error is a deadlock or an invalid end state */
   struct ts_waiters waiters; /* if so, what each process waits for */
   const char *values;        /* the values that caused a failure, or NULL */
+  const char *named_values;  /* the same for people; also those of a claim's propositions */
   struct writers writers;    /* of those values */
   struct cycle cycle;
   struct reordering reordering;
+  bool is_of_claim;   /* the run violates the claim, and not a property of the model */
   bool is_deadlock;   /* a finite run ends with a process stuck outside a valid end */
   bool lacks_channel; /* the error is the use of a channel variable that holds none */
 };
@@ -34,6 +36,11 @@ bool why_find(const struct ts *, const struct search_error *, struct budget *, s
 /* Prints what follows the last step of a counterexample: the explanation, which may be NULL,
  * and the summary of the steps that were not shown. */
 void why_print(const struct why *, const struct steps *);
+
+/* The same in two parts, between which a terminal shows the verdict: the summary of the steps
+ * and the state of a deadlock, and then the cause, with what matters most first. */
+void why_print_state(const struct why *, const struct steps *);
+void why_print_cause(const struct why *, const struct steps *);
 
 /* The part of that which names the reordering under weak memory. */
 void why_print_reordering(const struct why *, const struct steps *);

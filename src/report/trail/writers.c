@@ -158,7 +158,7 @@ static void print_unwritten(const struct writers *list, int indent, FILE *out) {
 
 void writers_print(const struct writers *list, const struct steps *steps) {
   const struct ts_shape *shape = list->shape;
-  const int indent = steps->number_width + 4;
+  const int indent = steps->number_width + 2;
   uint32_t n_earlier = 0;
   if (list->is_claim)
     fprintf(steps->out, "%*sthe claim reads the state before this step:\n", indent, "");
@@ -174,10 +174,12 @@ void writers_print(const struct writers *list, const struct steps *steps) {
       continue;
     fprintf(steps->out, "%*s%s was %swritten in step %u", indent, "",
             value_label(w->scope, w->name).at, w->only_changes ? "" : "last ", w->step);
-    if (w->mover != NULL && w->mover->position.file != NULL)
-      fprintf(steps->out, " by %s: %s (%s:%u)", steps_mover(shape, w->mover),
-              steps_statement(shape, w->mover), w->mover->position.file,
-              w->mover->position.line);
+    if (w->mover != NULL && w->mover->position.file != NULL) {
+      fprintf(steps->out, " by %s: %s (", steps_mover(shape, w->mover),
+              steps_statement(shape, w->mover));
+      steps_print_place(steps, &w->mover->position);
+      fputc(')', steps->out);
+    }
     fputs(w->only_changes ? ", and has not changed since\n" : "\n", steps->out);
   }
   if (n_earlier > 0)

@@ -3,6 +3,8 @@
 
 #include "ts/product/product.h"
 
+#include <string.h>
+
 static const struct ts_explain *explain_of(const struct ts *ts) {
   return ts_notes(ts->shape)->explain;
 }
@@ -38,6 +40,14 @@ void ts_reads_add(struct ts_reads *reads, uint32_t slot, uint32_t place) {
     reads->slot[reads->n] = slot;
     reads->place[reads->n++] = place;
   }
+}
+
+void ts_reads_add_values(struct ts_reads *reads, const char *values, struct arena *arena) {
+  if (reads->values == NULL)
+    reads->values = values;
+  else if (strstr(arena_printf(arena, ", %s,", reads->values),
+                  arena_printf(arena, ", %s,", values)) == NULL)
+    reads->values = arena_printf(arena, "%s, %s", reads->values, values);
 }
 
 void ts_explain_reads(const struct ts *ts, uint32_t property, const uint8_t *state,

@@ -15,7 +15,10 @@
 /* A statement that is not executable in the state. */
 struct ts_blocked {
   const char *statement; /* on one line; "" if it is not worth showing */
-  const char *reason;    /* "fork[right] == 0, is 1"; "" if unknown */
+  /* What it needs, in the fixed wording of JSON: "fork[right] == 0, is 1". "" if unknown. */
+  const char *reason;
+  const char *sentence; /* the same for people: "c is empty". "" if unknown */
+  bool is_guard; /* the sentence is about a condition, so it needs no statement beside it */
   struct ts_position position;
   const struct ts_call *call;
 };
@@ -93,6 +96,8 @@ struct ts_observer {
                    const int32_t *value);
   void (*deed)(void *context, uint32_t step, enum ts_deed, uint32_t slot);
   void (*mark)(void *context, const struct ts_mark *);
+  /* A step with ts_mover.is_select begins while the select's variable has this value. */
+  void (*select)(void *context, uint32_t step, uint32_t slot, int32_t value);
   void *context;
 };
 
@@ -104,9 +109,12 @@ struct ts_reads {
   uint32_t place[TS_MAX_READS]; /* within the unit of a net; else 0 */
   bool has_more;
   bool lacks_channel; /* it fails because a channel variable is 0 */
+  const char *values; /* their values for people, as in "v = 2, applied[1] = 0"; or NULL */
 };
 
 void ts_reads_add(struct ts_reads *, uint32_t slot, uint32_t place);
+/* Appends a list to `values`, unless they have it already. */
+void ts_reads_add_values(struct ts_reads *, const char *values, struct arena *);
 
 /* Variables whose values grow, and the counters among them from which these values come. */
 enum { TS_MAX_GROWING = 64 };

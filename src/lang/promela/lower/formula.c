@@ -244,6 +244,7 @@ bool lower_formula(struct promela_lower *l, const struct promela_formula *formul
   *claim = (struct claim){.name = formula->name,
                           .alias = formula->alias,
                           .description = arena_printf(l->arena, "ltl %s", formula->name),
+                          .text = source_squeeze(l->arena, formula->formula->span, 200),
                           .position = ir_position(formula->span),
                           .first_atom = builder.first,
                           .n_atoms = l->ir.atoms.n - builder.first};

@@ -286,6 +286,8 @@ static void describe(struct promela_lower *l, const struct flow_node *node,
   edge->span = stmt->span;
   edge->token = stmt->first_token;
   edge->role = (uint8_t)role_of(node);
+  if (edge->role != TS_IMPLICIT && stmt->selected != NULL)
+    edge->selected = lower_expr(l, stmt->selected);
   edge->n_entered = node->n_entered;
   edge->has_arguments = stmt->has_arguments;
   edge->call = lower_shown_call(stmt->call);

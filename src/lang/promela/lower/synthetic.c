@@ -57,6 +57,7 @@ struct promela_stmt *synthetic_break(struct arena *arena, const struct promela_s
   } same = {.given = loop};
   s->loop = same.kept;
   s->is_counting = true;
+  s->selected = loop->kind == PROMELA_SELECT ? loop->target : NULL;
   return s;
 }
 
@@ -196,7 +197,9 @@ struct synthetic_for synthetic_for(struct arena *arena, struct promela_proctype 
   parts.increment = new_stmt(arena, PROMELA_INCREMENT, stmt);
   parts.increment->target = target;
   parts.start->is_counting = parts.condition->is_counting = parts.increment->is_counting = true;
-  if (stmt->kind != PROMELA_SELECT)
+  if (stmt->kind == PROMELA_SELECT)
+    parts.start->selected = parts.condition->selected = parts.increment->selected = target;
+  else
     parts.otherwise = new_stmt(arena, PROMELA_ELSE, stmt);
   if (parts.receive != NULL)
     show_messages(arena, stmt, &parts);

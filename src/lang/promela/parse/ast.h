@@ -140,6 +140,7 @@ struct promela_stmt {
   bool is_implied;    /* made up for a label without a statement */
   bool at_start;      /* DECLARE: precedes all statements of the proctype */
   const struct promela_call *inlined; /* BLOCK: the body of this call */
+  struct promela_expr *selected; /* in a statement made up for a SELECT's loop: its variable */
   struct promela_expr *target, *a, *b;
   struct promela_exprs arguments;
   struct promela_variables variables;

@@ -1,0 +1,123 @@
+/* screen.c - the end of a report on a terminal. See screen.h.
+ *
+ * The reader's questions give the order: did it pass (the *head*), why not (the *body*), and
+ * what about each property, and what next (the *foot*). Head and foot are always whole. The
+ * body begins with what matters most, and gets the lines that remain.
+ */
+#include "driver/output/screen.h"
+
+#include "base/terminal.h"
+#include "report/result/expected.h"
+#include "report/result/vacuous.h"
+#include "report/result/weak_memory.h"
+#include "report/trail/why.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+enum {
+  MIN_BODY = 6,    /* lines, even if the head then leaves the screen */
+  RESUME_LINES = 3 /* of the note that follows the report, rerun_print_resume() */
+};
+
+struct screen {
+  const struct outcome *run;
+  const struct rerun *rerun;
+  const struct steps *steps;
+  uint32_t columns;
+  bool color;
+};
+
+static void print_head(const struct screen *s, FILE *out) {
+  outcome_print_verdict(s->run, out, s->color);
+}
+
+static void print_body(const struct screen *s, FILE *out) {
+  if (s->steps != NULL) {
+    struct steps steps = *s->steps;
+    steps.out = out;
+    steps.number_width = 0;
+    why_print_cause(s->run->why, &steps);
+  }
+  weak_memory_print_plain(s->run, out);
+  vacuous_print(s->run, "", s->color, out);
+  if (s->run->audit.failure != NULL)
+    audit_summary_print(&s->run->audit, out);
+  const struct outcome searched = outcome_for_stats(s->run);
+  outcome_print_advice(&searched, out);
+  outcome_print_unreached(s->run, OUTCOME_FEW_UNREACHED, out);
+}
+
+/* A command that repeats the search would replace the checkpoint, or miss the piped model. */
+static void print_foot(const struct screen *s, FILE *out) {
+  const struct outcome *run = s->run;
+  const struct rerun *r = s->rerun;
+  const bool has_trail = s->steps != NULL && run->trail_file != NULL;
+  const bool repeats = !has_trail && r->from_write == NULL && !r->model_is_piped;
+  fputc('\n', out);
+  outcome_print_overview(run, (struct outcome_overview){s->columns, s->color, !repeats}, out);
+  outcome_print_witnesses(run, "", out);
+  if (has_trail)
+    fprintf(out, "this shows the run again%s:\n%s\n",
+            r->model_is_piped ? ", with the model on standard input" : "", r->trail_command);
+  if (repeats)
+    fprintf(out, "this shows more:\n%s--details\n", r->check_command);
+  weak_memory_print_question(run, r->check_command, out);
+  expected_print(run, s->color, out);
+}
+
+/* The text of a part, which the caller frees; NULL if memory has run out. */
+static char *text_of(const struct screen *s, void (*print)(const struct screen *, FILE *)) {
+  char *text = NULL;
+  size_t size = 0;
+  FILE *out = open_memstream(&text, &size);
+  if (out == NULL)
+    return NULL;
+  print(s, out);
+  if (fclose(out) == 0)
+    return text;
+  free(text);
+  return NULL;
+}
+
+static uint32_t height_of(const struct screen *s,
+                          void (*print)(const struct screen *, FILE *)) {
+  char *text = text_of(s, print);
+  const uint32_t height = text == NULL ? 0 : terminal_height(text, strlen(text), s->columns);
+  free(text);
+  return height;
+}
+
+/* Prints as many of the lines as take at most `rows` rows, with one that says what is missing.
+ */
+static void print_clipped(const struct screen *s, const char *text, uint32_t rows, FILE *out) {
+  const size_t length = strlen(text);
+  size_t n = length;
+  if (terminal_height(text, length, s->columns) > rows) {
+    n = 0;
+    for (const char *end = strchr(text, '\n');
+         end != NULL && terminal_height(text, (size_t)(end + 1 - text), s->columns) < rows;
+         end = strchr(end + 1, '\n'))
+      n = (size_t)(end + 1 - text);
+  }
+  fwrite(text, 1, n, out);
+  if (n < length)
+    fputs("  … and more, which --details shows\n", out);
+}
+
+void screen_print(const struct loaded *l, const struct outcome *run, const struct rerun *rerun,
+                  const struct steps *steps, FILE *out) {
+  const struct screen s = {run, rerun, steps, terminal_columns(out), loaded_color(l->o, out)};
+  const uint32_t rows = terminal_rows(out);
+  const uint32_t taken = 1 /* the prompt */ + height_of(&s, print_head) +
+                         height_of(&s, print_foot) +
+                         (rerun->from_write != NULL ? RESUME_LINES : 0);
+  char *body = text_of(&s, print_body);
+  print_head(&s, out);
+  if (body != NULL)
+    print_clipped(&s, body, rows > taken + MIN_BODY ? rows - taken : MIN_BODY, out);
+  else
+    print_body(&s, out);
+  free(body);
+  print_foot(&s, out);
+}

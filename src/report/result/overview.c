@@ -1,0 +1,197 @@
+/* overview.c - the table at the end of a report on a terminal: a short line for each property,
+ * one for those that were not checked, and one of statistics.
+ *
+ * The verdict stands above it, so a line leaves out what that says.
+ */
+#include "report/format/number.h"
+#include "report/format/style.h"
+#include "report/outcome.h"
+#include "report/trail/cycle.h"
+
+#include "base/utf8.h"
+
+#include <string.h>
+
+enum { MAX_TITLE = 34 /* columns */, TITLE_BYTES = 4 * MAX_TITLE + 8 };
+static const char not_checked[] = "not checked";
+
+struct table {
+  const struct outcome *run;
+  struct outcome_overview how;
+  FILE *out;
+  int title_width, word_width;
+};
+
+struct title {
+  char at[TITLE_BYTES];
+};
+
+/* The text after its first n characters. */
+static const char *skip(const char *text, int n) {
+  for (; *text != '\0' && (n > 0 || !utf8_begins(*text)); text++)
+    n -= utf8_begins(*text) ? 1 : 0;
+  return text;
+}
+
+/* Formulas often begin alike, so a long title loses its middle. */
+static struct title title_of(const struct outcome_claim *c) {
+  const char *text = c->name == NULL ? OUTCOME_SAFETY_TITLE : c->description;
+  const int width = utf8_width(text);
+  struct title title;
+  if (width <= MAX_TITLE)
+    snprintf(title.at, sizeof title.at, "%s", text);
+  else
+    snprintf(title.at, sizeof title.at, "%.*s…%s", (int)(skip(text, MAX_TITLE / 2) - text),
+             text, skip(text, width - (MAX_TITLE / 2 - 1)));
+  return title;
+}
+
+static const char *word_of(const struct outcome_claim *c) {
+  return c->is_undecided ? "undecided" : outcome_verdict_name(c->verdict);
+}
+
+/* ---- what follows the verdict of a property ---- */
+
+static bool is_vacuous(const struct outcome *run, const struct outcome_claim *c) {
+  for (const struct outcome_finding *f = run->vacuity.at; f < run->vacuity.at + run->vacuity.n;
+       f++)
+    if (f->kind == OUTCOME_ASSERTION
+            ? c->name == NULL
+            : f->property < run->n_claims && c == &run->claim[f->property])
+      return true;
+  return false;
+}
+
+/* The caveats of a check that passes stand in its verdict. */
+static void print_proof(const struct outcome *run, const struct outcome_claim *c, FILE *out) {
+  const char *fairness = cycle_fairness_name(c->fairness);
+  if (c->has_trail) {
+    fprintf(out, "reached after %s step%s", number_grouped(c->length).at,
+            number_plural(c->length));
+    return;
+  }
+  if (c->name == NULL)
+    outcome_print_safety(run, out);
+  else
+    fputs("in every run", out);
+  if (fairness != NULL)
+    fprintf(out, " under %s fairness", fairness);
+  if (is_vacuous(run, c))
+    fputs(", but vacuously", out);
+  if (run->verdict != OUTCOME_VERIFIED && c->caveats != NULL)
+    fprintf(out, "%s%s", audit_summary_caveat(&run->audit), c->caveats);
+}
+
+/* The trail's name is left out if it does not fit into `room` columns. */
+static void print_violation(const struct outcome_claim *c, int room, FILE *out) {
+  char text[100];
+  if (c->error == SEARCH_NO_ERROR)
+    snprintf(text, sizeof text, "it holds in no state");
+  else if (c->excluded_by != SEARCH_UNFAIR)
+    snprintf(text, sizeof text, "by %s unfair run",
+             c->excluded_by == SEARCH_WEAK ? "an" : "a strongly");
+  else if (c->n_cycle > 0)
+    snprintf(text, sizeof text, "by an infinite run");
+  else
+    snprintf(text, sizeof text, "%s%s",
+             c->name != NULL                  ? ""
+             : c->error == SEARCH_INVALID_END ? "deadlock"
+                                              : search_error_name(c->error),
+             c->name == NULL && c->has_trail ? " " : "");
+  const size_t used = strlen(text);
+  if (c->has_trail && c->n_cycle == 0)
+    snprintf(text + used, sizeof text - used, "after %s step%s", number_grouped(c->length).at,
+             number_plural(c->length));
+  fputs(text, out);
+  if (c->trail_file != NULL && (int)strlen(text) + 2 + utf8_width(c->trail_file) <= room)
+    fprintf(out, ": %s", c->trail_file);
+}
+
+static void print_open(const struct outcome_claim *c, FILE *out) {
+  if (c->is_undecided)
+    fputs("its search ended at an error of safety", out);
+  else if (c->is_unsearched)
+    fputs("not searched", out);
+  else if (c->faultless != NULL)
+    fputs("only deadlocks are undecided", out);
+  else if (c->limit != SEARCH_NO_LIMIT && c->limit != SEARCH_STEP_LIMIT)
+    fputs("no error so far", out);
+  else
+    fputs(c->is_shown ? "see above" : c->sentence, out);
+}
+
+/* ---- the table ---- */
+
+static void print_row(const struct table *t, const struct outcome_claim *c) {
+  const struct title title = title_of(c);
+  const char *style = c->verdict == OUTCOME_VERIFIED   ? STYLE_GOOD
+                      : c->verdict == OUTCOME_VIOLATED ? STYLE_BAD
+                                                       : STYLE_WARN;
+  fprintf(t->out, "%s%*s%s%-*s%s", title.at, t->title_width - utf8_width(title.at), "",
+          style_on(t->how.color, style), t->word_width, word_of(c), style_off(t->how.color));
+  if (c->verdict == OUTCOME_VERIFIED)
+    print_proof(t->run, c, t->out);
+  else if (c->verdict != OUTCOME_VIOLATED)
+    print_open(c, t->out);
+  else if (c->is_shown)
+    fputs("see above", t->out);
+  else
+    print_violation(c, (int)t->how.columns - t->title_width - t->word_width, t->out);
+  fputc('\n', t->out);
+}
+
+/* Only the verdict of a violation does not count the states of a single search. */
+static void print_statistics(const struct table *t) {
+  const struct outcome_totals *all = &t->run->totals;
+  fprintf(t->out, "%-*s", t->title_width, "statistics");
+  if (all->searches > 1 || t->run->verdict == OUTCOME_VIOLATED)
+    fprintf(t->out, "%s state%s", number_count(all->states).at, number_plural(all->states));
+  if (all->searches > 1)
+    fprintf(t->out, " in %s searches", number_grouped(all->searches).at);
+  fprintf(t->out, "%s%s, %s%s\n",
+          all->searches > 1 || t->run->verdict == OUTCOME_VIOLATED ? ", " : "",
+          number_seconds(all->seconds).at, number_bytes(t->run->peak_resident).at,
+          t->how.names_details ? "; more: --details" : "");
+}
+
+/* Safety has no entry among the claims if it is the only property, or if the searches for
+ * claims have decided it. False if it needs no such row. */
+static bool find_safety(const struct outcome *run, struct outcome_claim *safety) {
+  bool is_decided = run->n_claims == 0;
+  *safety = (struct outcome_claim){.verdict = run->verdict,
+                                   .limit = run->result->limit,
+                                   .faultless = run->faultless,
+                                   .is_shown = true};
+  for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++) {
+    if (c->name == NULL)
+      return false;
+    is_decided |= c->is_undecided
+                      ? c->is_shown
+                      : c->covers && !c->has_trail && run->verdict == OUTCOME_VERIFIED;
+  }
+  return is_decided;
+}
+
+static void widen(struct table *t, const struct outcome_claim *c) {
+  const int title = utf8_width(title_of(c).at) + 2, word = (int)strlen(word_of(c)) + 2;
+  t->title_width = title > t->title_width ? title : t->title_width;
+  t->word_width = word > t->word_width ? word : t->word_width;
+}
+
+void outcome_print_overview(const struct outcome *run, struct outcome_overview how, FILE *out) {
+  struct table t = {run, how, out, (int)strlen(not_checked) + 2, 0};
+  struct outcome_claim safety;
+  const bool adds_safety = find_safety(run, &safety);
+  if (adds_safety)
+    widen(&t, &safety);
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    widen(&t, &run->claim[i]);
+  if (adds_safety)
+    print_row(&t, &safety);
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    print_row(&t, &run->claim[i]);
+  char label[MAX_TITLE + 3];
+  snprintf(label, sizeof label, "%-*s", t.title_width, not_checked);
+  outcome_print_not_checked(run, label, out);
+  print_statistics(&t);
+}
