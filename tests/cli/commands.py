@@ -100,7 +100,7 @@ def check_a_random_run_says_its_seed(t):
         assert t.run("sim", "--seed", seed, "m.pml", status=1).stdout == rest
         seeds.add(seed)
     assert len(seeds) > 1, seeds
-    assert "nobody can move" in rest and re.search(r"q\[1\] +m\.pml:3 +false +needs", rest) or "needs false" in rest, rest
+    assert "nobody can move" in rest and "q[1] waits at m.pml:3: false is never true\n" in rest, rest
 
 
 def check_a_run_that_only_prints(t):

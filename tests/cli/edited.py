@@ -164,7 +164,7 @@ def check_the_step_that_a_fix_makes_impossible(t):
     t.run("check", t.file("m.pml", text), status=1)
     for old, new, steps, says in [
             ("x < 5", "x < 1", 1,
-             "step 2 is no longer possible: P[0]: x < 5\n    it is blocked (m.pml:1): it needs x < 1"),
+             "step 2 is no longer possible: P[0]: x < 5\n    it is blocked (m.pml:1): x < 1 is false: x is 1"),
             ("y++", "x++; y++", 3, "P[0] is at another statement: x++"),
             ("y++; ", "", 3, "step 4 is no longer possible: P[0]: y++\n    the model no longer has this statement"),
             ("x = 1", "x = 0", 2, "it is now a model error: division by zero"),

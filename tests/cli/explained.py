@@ -189,9 +189,12 @@ ltl ends { <> done }
 def check_a_process_blocked_in_a_cycle(t):
     t.file("m.pml", BESIDE)
     shown = t.run("check", "m.pml", status=1).stdout
-    assert re.search(r"blocked throughout.*\n +Consumer\[1\] +m\.pml:3 +"
-                     r"needs seq == head \+ 1, with seq = 2, head = 0\n"
-                     r" +m\.pml:3 +c\?_ needs a message in c, which is empty\n", shown), shown
+    assert """
+      blocked throughout (with the values after step 0)
+        Consumer[1] waits at m.pml:3
+          line 3: seq == head + 1 is false: seq is 2, head is 0
+          line 3: c?_ is blocked: c is empty
+""" in shown, shown
     cycle = json_of(t, "m.pml")["cycle"]
     assert [w["process"] for w in cycle["blocked"]] == [p["process"] for p in cycle["idle"] if p["enabled"] == 0]
     assert len(cycle["blocked"][0]["waits"]) == 2
@@ -335,12 +338,14 @@ def check_charts_mark_the_error(t):
             assert [e.text for e in root.iter(SVG + "text") if e.get("class") == "w p"] == [last]
 
 
-def check_a_cut_label_keeps_its_number_and_is_repeated(t):
+def check_a_long_label_is_printed_once_and_whole(t):
     c = "a_channel_with_a_name_that_is_too_long_for_a_column"
     names = trail_of(t, f"chan {c} = [2] of {{ bit }}; active proctype P() {{ {c}!0; {c}!1 }}\n"
                         f"active proctype Q() {{ full({c}); {c}?_; assert(false) }}\n")
     chart = t.run("trail", "--chart", *names).stdout
-    assert re.findall(r"~ (#\d)", chart) == ["#1", "#2"]
+    messages = "".join(line for line in chart.splitlines() if "full(" not in line)
+    assert "~" not in messages and messages.count(c[:5]) == messages.count(c) == 3, chart
+    assert re.findall(r"\*[- ]+(#\d)[- ]", chart)[:2] == ["#1", "#2"], chart
     assert re.findall(c + r"!\d  (#\d)", chart) == ["#1", "#2"]
     assert re.findall(c + r"!\d  (#\d)<(?!/title)", t.run("trail", "--svg", "-", *names).stdout) == ["#1", "#2"]
 

@@ -261,7 +261,7 @@ def check_who_is_stuck(t):
     for crash, processes in ("", ["P", "Q", "R"]), ("*nowhere = 1;", ["P", "Q"]):
         t.file("m.c", model(before=before % crash, more=".deadlock_is_error = 1, .explain = explain"))
         done = t.run("check", "m.c", "--compiler", "tcc", status=1).stdout
-        assert "x = 9" in done and "P  m.c:7  take needs it\n" in done and "at a valid end" in done, done
+        assert "x = 9" in done and "P waits at m.c:7 for take: it needs it" in done and "at a valid end" in done, done
         stuck = t.check("m.c", "--compiler", "tcc", status=1)["stuck"]
         assert [w["process"] for w in stuck] == processes and [w["valid_end"] for w in stuck] == [False, True, False][:len(stuck)], stuck
     t.file("m.c", model(before=before % "for (int i = 0; i < 99; i++) cairn_waits(stuck, \"P\", 1, \"again\", \"more\");",

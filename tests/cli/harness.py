@@ -244,10 +244,10 @@ def on_terminal(t, *words, seconds=HANG_SECONDS):
     return process.wait(timeout=HANG_SECONDS), out, shown
 
 
-def on_wide_terminal(t, columns, *words):
+def on_wide_terminal(t, columns, *words, rows=50):
     """What a terminal of that width shows of it, output and messages: lines without colours."""
     ours, theirs = pty.openpty()
-    fcntl.ioctl(theirs, termios.TIOCSWINSZ, struct.pack("HHHH", 50, columns, 0, 0))
+    fcntl.ioctl(theirs, termios.TIOCSWINSZ, struct.pack("HHHH", rows, columns, 0, 0))
     process = t.start(*words, stdin=subprocess.DEVNULL, stdout=theirs, stderr=theirs)
     os.close(theirs)
     shown = b""

@@ -131,10 +131,12 @@ def check_a_lasso_says_who_never_moves(t):
     assert """
       in the cycle:
         throughout: go is false
-        Blocked[0] never moves, and cannot: it is blocked in every state
+        only Busy[3] moves
         Ready[1] never moves, although it could in every state
         Often[2] never moves, although it could in 1 of the 2 states
       this run is unfair: --fairness weak excludes it
+      blocked throughout (with the values after step 0)
+        Blocked[0] waits at m.pml:2: go is false
 """ in done.stdout, done.stdout
     cycle = t.check("m.pml", "--claim", "served", status=1)["cycle"]
     assert [w["process"] for w in cycle.pop("blocked")] == ["Blocked[0]"] and cycle == {
@@ -143,7 +145,7 @@ def check_a_lasso_says_who_never_moves(t):
                  {"process": "Ready[1]", "enabled": 2, "ended": False},
                  {"process": "Often[2]", "enabled": 1, "ended": False}]}
     done = t.run("check", "m.pml", "--claim", "served", "--fairness", "strong", status=1)
-    assert "Often[2] never moves, and cannot" in done.stdout and "excludes" not in done.stdout, done.stdout
+    assert "Often[2] waits at m.pml:4" in done.stdout and "excludes" not in done.stdout, done.stdout
     done = t.run("check", semaphore(t), "--claim", "nostarve", "--fairness", "weak", "--force", status=1)
     assert "weakly fair, but strongly unfair: --fairness strong excludes it" in done.stdout, done.stdout
 

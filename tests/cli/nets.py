@@ -794,7 +794,7 @@ def check_what_transitions_lack(t):
         ("go", "1 token in p, has 0"), ("pair", "2 tokens in q, has 1"),
         ("both", "3 tokens in q, has 1; 1 token in r, has 0")], marking["waits"]
     shown = t.run("check", "--property", "deadlock", "m.pnml", status=1).stdout
-    assert "pair needs 2 tokens in q, has 1" in shown, shown
+    assert "pair is blocked: it needs 2 tokens in q, which has 1" in shown and "go is blocked: p is empty" in shown, shown
     answer = json.loads(t.run("check", "--invariant", "p + r >= 1", "--json", "-", "m.pnml", status=1).stdout)
     assert answer["error"]["values"] == "p = 0, r = 0", answer["error"]
 

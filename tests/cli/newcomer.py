@@ -48,8 +48,8 @@ active [2] proctype user() {
 def check_own_philosophers(t):
     t.file("dinner.pml", PHILOSOPHERS)
     shown = t.run("check", "dinner.pml", status=1).stdout
-    for i in range(3):
-        assert re.search(rf"philosopher\[{i}\] +dinner\.pml:11 \(hungry\) +needs !fork\[right\], with fork\[right\] = 1", shown), shown
+    assert ("philosopher[0] waits at dinner.pml:11 (hungry): fork[1] is true\n"
+            "        likewise philosopher[1] and philosopher[2]\n") in shown, shown
     assert shown.splitlines()[0] == shown.splitlines()[-1] == "violated: invalid end state after 3 steps (deadlock)", shown
     command = next(line for line in shown.splitlines() if " trail " in line)
     again = subprocess.run(command, shell=True, cwd=t.folder, env=t.environment, capture_output=True, text=True)

@@ -74,7 +74,7 @@ def has(out, *texts):
 def check_statements_under_macros(t):
     out = shown(t, MACROS)
     has(out, " n <= 2 - 1\n", " SET(a, n)\n", " !busy\n", "m.pml:16 SET(b, N)\n", " a++\n", " b++\n")
-    has(out, " byte k = b\n", " b = BIT(b, N)\n", "where a = 4, b = 1, row[a].cell[b] = 0, len(c) = 1\n")
+    has(out, " byte k = b\n", " b = BIT(b, N)\n", "where a = 4, b = 1, row[4].cell[1] = 0, len(c) = 1\n")
     has(out, "row[4].cell[1] has its initial value", "by P[0]: c!1 (m.pml:18)")
     assert not re.search("EACH|LOCKED|BOTH|SMALL =", out), out
 

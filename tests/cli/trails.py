@@ -279,7 +279,7 @@ def check_the_parts_of_a_loop_are_shown_apart(t):
     shown = t.run("graph", "--format", "aut", "m.pml").stdout
     assert all(f'p[0]: {text}"' in shown for text in ["i = 0", "i < n", "i++", "select (i : 0 .. n)"]), shown
     t.file("m.pml", "byte n; active proctype p() { do :: n < 3 -> n++ :: n == 3 -> for (n : 0 .. 9) { n == 0 } od }\n")
-    assert "n == 0, is 1" in t.run("check", "m.pml", status=1).stdout
+    assert "n == 0 is false: n is 1" in t.run("check", "m.pml", status=1).stdout
 
 
 def check_a_place_is_shown_once_in_a_step(t):

@@ -268,7 +268,7 @@ def check_unreached(t):
     short = t.run("check", "m.pml").stdout.partition("unreached in P\n")[2].partition("\n\n")[0]
     assert short.splitlines() == [
         "  m.pml:4  x = 1  (called at line 11)", "  m.pml:12  y = 3", "  m.pml:13  y = 4", "  m.pml:14  run R()",
-        "  m.pml:19  x = 9", "unreached in R", "  m.pml:9  x = 4", "6 more statements are unreached; -v lists all"], short
+        "  m.pml:19  x = 9", "unreached in R", "  m.pml:9  x = 4", "6 more statements are unreached; --details lists all"], short
     shown = t.run("check", "m.pml", "-v").stdout
     assert "unreached in R\n  m.pml:9  x = 4\n  m.pml:9  the process ends\n" in shown
     assert "  m.pml:4  x = 1  (called at line 11)\n" in shown and "never possible in P\n" in shown
@@ -279,8 +279,8 @@ def check_unreached_statements_fit_on_a_screen(t):
         f"active proctype P{i}() {{ if\n" + ":: add(7)\n" * 9 + ":: else fi }\n" for i in range(30)))
     lines = t.run("check", "m.pml", "--reduce", "por").stdout.partition("\nunreached in")[2].splitlines()
     assert len(lines) <= 26 and lines[1] == "  m.pml:2  x++  (called at lines 4, 5, 6, 7, 8, 9, ...)", lines
-    assert "495 more statements are unreached; -v lists all" in lines, lines
-    assert "225 more statements are never possible; -v lists all" in lines, lines
+    assert "495 more statements are unreached; --details lists all" in lines, lines
+    assert "225 more statements are never possible; --details lists all" in lines, lines
     assert t.run("check", "m.pml", "--reduce", "por", "-v").stdout.count("(called at line ") == 3 * 270
 
 

@@ -74,10 +74,13 @@ def check_text_and_trail_say_the_same(t):
     t.file("m.pml", STUCK)
     shown = t.run("check", "m.pml", status=1).stdout
     block = shown[shown.index("nobody can move"):shown.index("written to")].rstrip()
-    assert re.search(r"phil\[0\] +m\.pml:13 \(hungry\) +needs fork\[right\] == 0, is 1 \(right = 1\)", block), block
-    assert re.search(r"receiver\[4\] +m\.pml:19 \(end\) +at a valid end; r\?3 needs a partner", block), block
-    assert re.search(r"sender\[3\] +m\.pml:18 +c!req,2 needs room in c", block), block
-    assert all(len(line) <= 96 for line in block.splitlines()), block
+    assert ("phil[0] waits at m.pml:13 (hungry): fork[right] == 0 is false: fork[1] is 1, right is 1\n"
+            "        likewise phil[1] and phil[2]\n") in block, block
+    assert "sender[3] waits at m.pml:18 for c!req,2: c is full\n" in block, block
+    assert block.endswith("receiver[4] waits at a valid end"), block
+    unfolded = t.run("trail", "m.pml", "m.trail", "--details").stdout
+    assert "phil[2] waits at m.pml:13 (hungry): fork[right] == 0 is false: fork[0] is 1" in unfolded, unfolded
+    assert "receiver[4] waits at m.pml:19 (end, a valid end) for r?3: other[5] (line 20) sends to r" in unfolded, unfolded
     again = t.run("trail", "m.pml", "m.trail").stdout
     assert block in again, again
 
@@ -93,7 +96,7 @@ active proctype q() { i == 3 }
         "i == 7, is 0", "such a message (want = 9): the first in c is 1, 2",
         "such a message in c, which has none among its 1", "a[0] > 4, is 0; and i == 1, is 0"]
     shown = t.run("check", "m.pml", status=1).stdout
-    assert "c?eval(want),_ needs such a message" in shown, shown
+    assert "c?eval(want),_ is blocked: the first message in c is <1, 2>, which does not match (want = 9)" in shown, shown
 
 
 def check_ends_of_processes(t):
@@ -138,7 +141,7 @@ def check_stuck_philosophers_of_the_examples(t):
     model = str(Path(t.source).resolve() / "models" / "philosophers.dve")
     shown = t.run("check", "--property", "deadlock", model, status=1).stdout
     for name, fork in [("Aristotle", 1), ("Boethius", 2), ("Chrysippus", 3), ("Diotima", 0)]:
-        assert re.search(rf"{name} +\S+:\d+ \(has_left\) +needs taken\[{fork}\] == 0, is 1", shown), shown
+        assert re.search(rf"{name} waits at \S+:\d+ \(has_left\): taken\[{fork}\] == 0 is false: taken\[{fork}\] is 1", shown), shown
 
 
 def check_values_of_what_failed(t):

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """What is shown on a terminal fits it, at 60, 80 and 200 columns, and says the same as through a pipe.
+The report of `cairn check` does that with --details; screens.py has its usual form.
 
     widths.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 """
@@ -35,7 +36,8 @@ def wide(lines, columns):
 
 
 def words_of(text):
-    return LOOSE.sub("#", " ".join(text.split())).split()
+    """A terminal shows "line 7" for a long file name."""
+    return re.sub(r"[\w-]+\.\w+:(?=\d)", "line ", LOOSE.sub("#", " ".join(text.split()))).split()
 
 
 def without_signs_of_slowness(*texts):
@@ -47,18 +49,13 @@ def without_signs_of_slowness(*texts):
     return found
 
 
-def in_order_of_terminal(report):
-    """There the counterexample follows the statistics."""
-    return re.sub(r"(?s)(\n +0  initial state\n.*)(\nstates  .*?\n)(?=\n)", r"\2\1", report)
-
-
 def compare(t, *words, status=0, same=True):
     said = t.run(*words, status=status)
     for columns in WIDTHS:
         lines = on_wide_terminal(t, columns, *words)
         assert not wide(lines, columns), f"{words} at {columns}: {wide(lines, columns)}"
         if same:
-            piped, shown = without_signs_of_slowness(in_order_of_terminal(said.stdout) + said.stderr, "\n".join(lines))
+            piped, shown = without_signs_of_slowness(said.stdout + said.stderr, "\n".join(lines))
             assert piped == shown, (words, columns, list(difflib.unified_diff(piped, shown, n=2, lineterm="")))
 
 
@@ -70,11 +67,11 @@ def models(t):
 
 def check_answers(t):
     models(t)
-    compare(t, "check", "peterson.dve")
-    compare(t, "check", "mutex-wrong.dve", status=1)
+    for words, status in [(["peterson.dve"], 0), (["mutex-wrong.dve"], 1), (["stuck.pml"], 1),
+                          (["peterson.dve", "--ltl", "[] (P.wants -> <> P.critical)"], 0)]:
+        compare(t, "check", *words, status=status, same=False)
+        compare(t, "check", *words, "--details", status=status)
     compare(t, "check", "-v", "lossy.pml")
-    compare(t, "check", "stuck.pml", status=1)
-    compare(t, "check", "peterson.dve", "--ltl", "[] (P.wants -> <> P.critical)")
     compare(t, "check", "peterson.dve", "mutex-wrong.dve", "lossy.pml", status=1)
 
 

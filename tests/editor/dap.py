@@ -203,7 +203,7 @@ def check_a_deadlock_and_a_model_error(t):
     d = checked(t, "byte x;\nactive proctype A() { skip }\nactive proctype B() {\n  x == 1\n}\n")
     assert (
         d.launch(model="m.pml") == ("exception", "B[1] after step 1 of 1", 4)
-        and "x == 1" in d.scope("Locals")["(waits for)"]
+        and d.scope("Locals")["(waits because)"] == "x == 1 is false: x is 0"
     )
     d.end()
     d = checked(

@@ -91,7 +91,7 @@ const char *channel_why_no_message(struct arena *arena, const struct evaluation 
   if (o->random)
     return arena_printf(arena, "no message in %s matches%s", c->name,
                         matched_values(arena, e, o));
-  return arena_printf(arena, "the first message in %s is [%s], which does not match%s", c->name,
+  return arena_printf(arena, "the first message in %s is <%s>, which does not match%s", c->name,
                       message_text(arena, e, c, 0), matched_values(arena, e, o));
 }
 

@@ -307,17 +307,22 @@ static bool has_alternative(const struct machine *m, const struct ir_move *move)
   return false;
 }
 
-/* Under weak memory, the value of a global may be in a store buffer. */
-static void report_select(const struct machine *m, const struct ir_expr *variable) {
+/* The end of a select counts as its write. Under weak memory, the value of a global may be in a
+ * store buffer. */
+static void report_select(const struct machine *m, const struct ir_edge *edge) {
   const struct ts_observer *observer = m->request->observer;
-  if (variable == NULL || observer == NULL || observer->select == NULL)
+  if (edge->selected == NULL || observer == NULL)
     return;
   const struct ts_shape *shape = m->e.shape;
-  const uint32_t slot = evaluate_slot(&m->e, variable);
-  const struct ir_value value = evaluate(&m->e, variable);
-  if (slot != TS_NONE && value.known &&
-      (m->e.model->weak == NULL ||
-       shape->variable[shape->slot[slot].variable].scope.owner != NULL))
+  const uint32_t slot = evaluate_slot(&m->e, edge->selected);
+  const struct ir_value value = evaluate(&m->e, edge->selected);
+  if (slot == TS_NONE || !value.known ||
+      (m->e.model->weak != NULL &&
+       shape->variable[shape->slot[slot].variable].scope.owner == NULL))
+    return;
+  if (edge->role == TS_STATEMENT)
+    tell(m, TS_REWRITES, slot);
+  if (observer->select != NULL)
     observer->select(observer->context, m->step, slot, value.value);
 }
 
@@ -332,7 +337,7 @@ static void check_move(struct machine *m, const struct ir_move *move) {
   run_check(machine_of(&m->in), move, NULL);
   if (!m->has_stopped) {
     marks_report(&m->e, edge, TS_NONE, m->step, m->request->observer);
-    report_select(m, edge->selected);
+    report_select(m, edge);
   }
   m->has_stopped |=
       (edge->sync != IR_NO_SYNC ? edge->channel->n_fields : ir_edge_operation(edge).n_values) >

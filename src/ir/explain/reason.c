@@ -96,6 +96,9 @@ const char *reason_name(struct arena *arena, const struct evaluation *e,
   if (channel != TS_NONE)
     return arena_printf(arena, "len(%s)", ts_notes(e->shape)->channel[channel].name);
   const uint32_t slot = y->kind == IR_ELEMENT ? evaluate_slot(e, y) : TS_NONE;
+  if (slot == TS_NONE && y->kind == IR_ELEMENT && y->variable->is_const &&
+      evaluate(e, y->a).known && strchr(y->variable->name, '.') == NULL)
+    return arena_printf(arena, "%s[%d]", y->variable->name, (int)evaluate(e, y->a).value);
   if (slot == TS_NONE)
     return written_name(arena, e, x);
   const struct ts_scope *scope = &e->shape->variable[e->shape->slot[slot].variable].scope;

@@ -43,6 +43,9 @@ static const char *clause(const struct speaker *s, const struct ir_expr *x, bool
     return "else is disabled by another option";
   if ((x->kind == IR_TIMEOUT || x->kind == IR_STUCK) && !result)
     return "timeout is false, since another statement can be executed";
+  if (x->kind == IR_CONST)
+    return arena_printf(s->arena, "%s is never %s", reason_text(s->arena, s->e, x),
+                        result ? "false" : "true");
   const char *text = channel_clause(s, x, result);
   if (text == NULL)
     text = variable_clause(s, x);

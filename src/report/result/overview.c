@@ -140,18 +140,16 @@ static void print_row(const struct table *t, const struct outcome_claim *c) {
   fputc('\n', t->out);
 }
 
-/* Only the verdict of a violation does not count the states of a single search. */
+/* The verdict has the states of one search, unless it is a violation. */
 static void print_statistics(const struct table *t) {
   const struct outcome_totals *all = &t->run->totals;
   fprintf(t->out, "%-*s", t->title_width, "statistics");
   if (all->searches > 1 || t->run->verdict == OUTCOME_VIOLATED)
-    fprintf(t->out, "%s state%s", number_count(all->states).at, number_plural(all->states));
-  if (all->searches > 1)
-    fprintf(t->out, " in %s searches", number_grouped(all->searches).at);
-  fprintf(t->out, "%s%s, %s%s\n",
-          all->searches > 1 || t->run->verdict == OUTCOME_VIOLATED ? ", " : "",
-          number_seconds(all->seconds).at, number_bytes(t->run->peak_resident).at,
-          t->how.names_details ? "; more: --details" : "");
+    fprintf(t->out, "%s state%s%s, ", number_count(all->states).at, number_plural(all->states),
+            all->searches > 1 ? " in all" : "");
+  fprintf(t->out, "%s, %s%s\n", number_seconds(all->seconds).at,
+          number_bytes(t->run->peak_resident).at,
+          t->how.names_details ? " (more: --details)" : "");
 }
 
 /* Safety has no entry among the claims if it is the only property, or if the searches for

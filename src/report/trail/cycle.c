@@ -266,7 +266,7 @@ static void print_blocked(const struct cycle *cycle, const struct steps *steps) 
     fprintf(steps->out, "%*sblocked throughout (with the values after step %u)\n", indent, "",
             cycle->start);
   waiters_print_stuck(&cycle->resting, steps, cycle->moving.n > 0 ? indent + 2 : indent);
-  waiters_print_idle(&cycle->resting, steps, indent);
+  waiters_print_idle(&cycle->resting, NULL, steps, indent);
 }
 
 /* The blocked processes come last, since they may be many. */

@@ -338,7 +338,10 @@ static int position_text(const struct steps *steps, const struct ts_mover *m, ch
   shown.position.file = steps_file(steps, m->position.file);
   if (steps->only_file == NULL || m->position.file == NULL)
     return steps_position_text(&shown, text, size);
-  return snprintf(text, size, "line %u", m->position.line);
+  char without_file[STEPS_POSITION_SIZE];
+  shown.position.file = "";
+  steps_position_text(&shown, without_file, sizeof without_file);
+  return snprintf(text, size, "line %s", without_file + strlen(":"));
 }
 
 bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budget *budget) {

@@ -63,6 +63,12 @@ static inline int steps_indent(const struct steps *steps) {
   return steps->number_width + 4;
 }
 
+/* The indent of the values of a failure: below a step, or below the verdict if there is no
+ * column of step numbers. */
+static inline int steps_note_indent(const struct steps *steps) {
+  return steps->number_width > 0 ? steps_indent(steps) : 2;
+}
+
 /* A file, or NULL, as columns show it: without the folder that all statements share. */
 const char *steps_file(const struct steps *, const char *file);
 

@@ -143,10 +143,9 @@ static void print_head(const struct group *g, const struct steps *steps, int ind
     return;
   if (w->position.file != NULL)
     fprintf(out, " at %s:%u", steps_file(steps, w->position.file), w->position.line);
-  if (w->label != NULL)
-    fprintf(out, " (%s)", w->label);
-  if (w->is_at_end)
-    fputs(", a valid end", out);
+  if (w->label != NULL || w->is_at_end)
+    fprintf(out, " (%s%s%s)", w->label != NULL ? w->label : "",
+            w->label != NULL && w->is_at_end ? ", " : "", w->is_at_end ? "a valid end" : "");
 }
 
 /* A net has no process, and so only options. */
@@ -205,13 +204,25 @@ void waiters_print_stuck(const struct ts_waiters *all, const struct steps *steps
     }
 }
 
-void waiters_print_idle(const struct ts_waiters *all, const struct steps *steps, int indent) {
+static bool has_waiter(const struct ts_waiters *all, const char *process) {
+  for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++)
+    if (strcmp(w->process, process) == 0)
+      return true;
+  return false;
+}
+
+/* The youngest process is removed first, and a later one may have taken its name. */
+void waiters_print_idle(const struct ts_waiters *all, const struct waiters_removed *removed,
+                        const struct steps *steps, int indent) {
   struct roster idle = {0}, ended = {0};
   for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++)
     if (!waiters_is_stuck(w) && steps->is_unfolded)
       print_alone(all, w, steps, indent);
     else if (!waiters_is_stuck(w))
       roster_add(w->has_ended ? &ended : &idle, w->process);
+  for (uint32_t i = removed == NULL ? 0 : removed->n; i > 0; i--)
+    if (!has_waiter(all, removed->at[i - 1]))
+      roster_add(&ended, removed->at[i - 1]);
   if (idle.n + ended.n == 0)
     return;
   fprintf(steps->out, "%*s%s", indent, "", style_on(steps->color, STYLE_DIM));

@@ -3,12 +3,13 @@
 
 #include "report/format/json.h"
 #include "report/format/style.h"
-#include "report/trail/waiters.h"
 #include "ts/claim.h"
 
 #include <string.h>
 
 /* ---- analysis ---- */
+
+enum { MAX_REMOVED = 256 }; /* processes that are named */
 
 struct analysis {
   const struct ts *ts;
@@ -20,7 +21,23 @@ struct analysis {
   struct inside *inside;
   struct details *details;
   struct ts_reads reads;
+  struct waiters_removed removed;
 };
+
+/* Notes the process that the event removes, if it does and that is not known yet. */
+static void note_removal(struct analysis *f, struct ts_event event) {
+  const struct ts_notes *notes = ts_notes(f->ts->shape);
+  const struct ts_action *action = &f->ts->shape->action[event.action];
+  const struct ts_mover *m = action->mover;
+  if (action->n_movers != 1 || m->owner == NULL || m->statement >= notes->n_statements ||
+      !notes->statement[m->statement].is_end)
+    return;
+  for (uint32_t i = 0; i < f->removed.n; i++)
+    if (f->removed.at[i] == m->owner->name)
+      return;
+  if (f->removed.n < f->removed.capacity)
+    f->removed.at[f->removed.n++] = m->owner->name;
+}
 
 /* Keeps the last event of the trail and the states around it. False if the replay fails. */
 static bool find_end(struct analysis *f, const struct search_trail *trail,
@@ -28,8 +45,10 @@ static bool find_end(struct analysis *f, const struct search_trail *trail,
   struct search_walk walk;
   for (search_walk_open(&walk, f->ts, trail, budget); search_walk_next(&walk);) {
     f->n = walk.n;
-    if (walk.edge != NULL)
+    if (walk.edge != NULL) {
       f->edge = *walk.edge;
+      note_removal(f, f->edge.event);
+    }
     memcpy(f->before, f->last, ts_stride(f->ts->shape));
     f->before_length = f->last_length;
     if (walk.edge == NULL || walk.edge->kind != TS_MODEL_ERROR) {
@@ -104,6 +123,7 @@ static void explain_error(struct analysis *f, const struct search_error *error,
   case SEARCH_DEADLOCK:
   case SEARCH_INVALID_END:
     why->is_stuck = true;
+    why->removed = f->removed;
     ts_explain_waiters(f->ts, f->last, f->arena, &why->waiters);
     why->is_deadlock = has_stuck_process(f->ts->shape, &why->waiters);
     break;
@@ -162,6 +182,8 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0)
     return explain_cycle(ts, &error->trail, budget, arena, &why->cycle) ||
            why->reordering.rating != NULL;
+  f.removed.capacity = MAX_REMOVED;
+  f.removed.at = ARENA_ARRAY(arena, MAX_REMOVED, const char *);
   f.before = arena_alloc(arena, stride);
   f.last = arena_alloc(arena, stride);
   if (error->kind == SEARCH_NO_ERROR || error->trail.initial == TS_NONE ||
@@ -275,7 +297,7 @@ static void print_deadlock(const struct why *why, const struct steps *steps) {
     fprintf(steps->out,
             "%*sthe trace is unfinished: it waits at %s:%u, which has no end label\n", indent,
             "", trace->file, trace->line);
-  waiters_print_idle(&why->waiters, steps, indent);
+  waiters_print_idle(&why->waiters, &why->removed, steps, indent);
   hint_at_end_label(&why->waiters, steps);
   if (why->is_deadlock)
     hint_at_unstarted(steps);
@@ -287,7 +309,7 @@ void why_print_cause(const struct why *why, const struct steps *steps) {
     return;
   print_formula(why, steps);
   if (why->named_values != NULL)
-    fprintf(steps->out, "%*swhere %s\n", indent, "", why->named_values);
+    fprintf(steps->out, "%*swhere %s\n", steps_note_indent(steps), "", why->named_values);
   why_print_reordering(why, steps);
   writers_print(&why->writers, steps);
   if (why->lacks_channel)
@@ -298,9 +320,15 @@ void why_print_cause(const struct why *why, const struct steps *steps) {
     print_deadlock(why, steps);
 }
 
+/* The values of a failure stand directly below its step. */
 void why_print(const struct why *why, const struct steps *steps) {
+  if (why == NULL || (!why->is_stuck && why->cycle.length == 0)) {
+    why_print_cause(why, steps);
+    why_print_state(why, steps);
+    return;
+  }
   why_print_state(why, steps);
-  if (why != NULL && (why->waiters.n > 0 || why->cycle.length > 0))
+  if (why->waiters.n > 0 || why->cycle.length > 0)
     steps_gap(steps);
   why_print_cause(why, steps);
 }

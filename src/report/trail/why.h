@@ -10,6 +10,7 @@
 
 #include "report/trail/cycle.h"
 #include "report/trail/reordering.h"
+#include "report/trail/waiters.h"
 #include "report/trail/writers.h"
 
 #include "search/search.h"
@@ -18,9 +19,10 @@
 struct why {
   bool is_stuck;             /* the error is a deadlock or an invalid end state */
   struct ts_waiters waiters; /* if so, what each process waits for */
-  const char *values;        /* the values that caused a failure, or NULL */
-  const char *named_values;  /* the same for people; also those of a claim's propositions */
-  struct writers writers;    /* of those values */
+  struct waiters_removed removed;
+  const char *values;       /* the values that caused a failure, or NULL */
+  const char *named_values; /* the same for people; also those of a claim's propositions */
+  struct writers writers;   /* of those values */
   struct cycle cycle;
   struct reordering reordering;
   bool is_of_claim;   /* the run violates the claim, and not a property of the model */

@@ -158,7 +158,7 @@ static void print_unwritten(const struct writers *list, int indent, FILE *out) {
 
 void writers_print(const struct writers *list, const struct steps *steps) {
   const struct ts_shape *shape = list->shape;
-  const int indent = steps->number_width + 2;
+  const int indent = steps_note_indent(steps);
   uint32_t n_earlier = 0;
   if (list->is_claim)
     fprintf(steps->out, "%*sthe claim reads the state before this step:\n", indent, "");

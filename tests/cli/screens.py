@@ -1,0 +1,183 @@
+#!/usr/bin/env python3
+"""The last screen of `cairn check` on a terminal of 80 by 24, and what the report folds and puts first.
+
+    screens.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+
+tests/screens/NAME.txt has a command and the screen from its verdict on. With CAIRN_RENEW=1, the test rewrites the
+screens; read the difference before you commit it.
+"""
+
+import difflib
+import os
+import re
+import shlex
+import shutil
+from pathlib import Path
+
+from harness import large, main, on_wide_terminal
+
+COLUMNS, ROWS = 80, 24
+VERDICT = re.compile(r"(verified|violated|inconclusive): ")
+
+
+def copy_models(t):
+    source = Path(t.source)
+    for pattern in ("models/*.pml", "models/*.dve", "models/*.pnml", "tests/screens/*.pml",
+                    "tests/faults/inputs/chain-*.pml", "tests/faults/inputs/select-starves-*.pml"):
+        for model in source.glob(pattern):
+            shutil.copy(model, t.folder)
+
+
+def screen(t, *words, rows=ROWS):
+    """The lines from the verdict on, which must be in view above the prompt."""
+    (t.folder / "bin").mkdir(exist_ok=True)
+    if not (t.folder / "bin" / "cairn").exists():
+        (t.folder / "bin" / "cairn").symlink_to(Path(t.cairn).resolve())
+        t.environment["PATH"] = f"{t.folder / 'bin'}:{t.environment['PATH']}"
+        t.cairn = "cairn"
+    for name in ("COLUMNS", "LINES"):
+        t.environment.pop(name, None)
+    lines = on_wide_terminal(t, COLUMNS, "check", *words, rows=rows)
+    verdicts = [i for i, line in enumerate(lines) if VERDICT.match(line)]
+    assert len(verdicts) == 1, "\n".join(lines)
+    lines = lines[verdicts[0]:]
+    assert sum(max(1, -(-len(line) // COLUMNS)) for line in lines) < rows, "\n".join(lines)
+    return lines
+
+
+def without_figures(lines):
+    """Counts of states depend on the reductions, which have their own tests."""
+    text = re.sub(r"(?m)^(statistics +).*?( \(more: --details\))?$", r"\1...\2", "\n".join(lines))
+    return text + "\n"
+
+
+def check_the_stored_screens(t):
+    copy_models(t)
+    files, differences = sorted((Path(t.source) / "tests" / "screens").glob("*.txt")), []
+    assert len(files) >= 10
+    for file in files:
+        command, _, expected = file.read_text().partition("\n")
+        for trail in t.folder.glob("*.trail"):
+            trail.unlink()
+        shown = without_figures(screen(t, *shlex.split(command.removeprefix("$ cairn check "))))
+        if os.environ.get("CAIRN_RENEW"):
+            file.write_text(f"{command}\n{shown}")
+        else:
+            differences += difflib.unified_diff(expected.splitlines(), shown.splitlines(), file.name, lineterm="")
+    assert not differences, "\n".join(differences)
+
+
+@large
+def check_every_example_fits(t):
+    copy_models(t)
+    for model in sorted(p.name for p in t.folder.iterdir() if p.suffix in (".pml", ".dve", ".pnml")):
+        lines = screen(t, model, "--max-states", "50000")
+        assert re.match(r"cairn (trail|check) ", lines[-1]), lines
+
+
+def check_a_long_cause_gives_way(t):
+    t.file("m.pml", "byte x;\n" + "".join(f"active proctype {name}() {{ if :: x == 1 :: x == 2 fi }}\n"
+                                          for name in "abcdefgh") +
+           "".join(f"ltl p{i} {{ [] (x < {i + 1}) }}\n" for i in range(4)))
+    lines = screen(t, "m.pml")
+    assert len(lines) == ROWS - 1 and "  … and more, which --details shows" in lines, lines
+    assert [line.split()[-4:-3] for line in lines if line.startswith("ltl ")] == [["verified"]] * 4, lines
+    tall = screen(t, "m.pml", rows=50)
+    assert "  h[7] waits at m.pml:9" in tall and not any("…" in line for line in tall), tall
+    assert "h[7] waits at m.pml:9" in "\n".join(on_wide_terminal(t, COLUMNS, "check", "m.pml", "--details", rows=ROWS))
+
+
+def check_details_leave_the_search_alone(t):
+    copy_models(t)
+    usual, detailed = (t.check("commit.pml", "-D", "N=8", "--claim", "none", *more) for more in ([], ["--details"]))
+    assert usual["plan"]["reductions"] and (usual["plan"], usual["states"]) == (detailed["plan"], detailed["states"])
+    assert "\nplan " not in t.run("check", "commit.pml", "-D", "N=3", "--stats").stdout
+
+
+LEADERS = """byte n, m; bit spin; bool done, never_set;
+active proctype spinner() { do :: spin = !spin :: STOP -> break od }
+active proctype worker() { do :: n < 30 -> n++ :: else -> break od; done = true; LAST }
+ltl unfair { <> done }
+ltl fair { [] (done -> <> never_set) }
+ltl bounded { [] (n < BOUND) }
+"""
+
+
+def check_the_most_useful_violation_leads(t):
+    t.file("m.pml", LEADERS)
+    for stop, last, bound, claims, leader in [
+            ("false", "assert(n < 30)", 9, [], "assertion: n < 30"),
+            ("false", "n = 1 / m", 9, [], "model error: division"),
+            ("done", "never_set", 99, [], "invalid end state"),
+            ("false", "end: false", 9, [], "ltl bounded"),
+            ("false", "end: false", 99, [], "ltl fair"),
+            ("false", "end: false", 99, ["--claim", "unfair"], "ltl unfair")]:
+        words = ["m.pml", f"-DSTOP={stop}", f"-DLAST={last}", f"-DBOUND={bound}", *claims, "--force"]
+        lines = t.run("check", *words, status=1).stdout.splitlines()
+        assert lines[0].startswith("violated: " + leader) and lines[-1] == lines[0], (leader, lines[0])
+        assert t.check(*words, status=1)["error"]["message"].startswith(leader)
+        command = next(line for line in lines if " trail m.pml " in line)
+        assert t.run(*shlex.split(command)[1:]).stdout.splitlines()[0] == lines[0]
+
+
+def check_the_first_violation_found_keeps_the_plain_file_name(t):
+    copy_models(t)
+    answer = t.check("chain-polling-master.pml", "-D", "BUG", status=1)
+    assert answer["error"]["kind"] == "assertion" and answer["trail"] == "chain-polling-master.safety.trail", answer
+    assert t.run("trail", "chain-polling-master.pml").stdout.startswith("violated: ltl finishes")
+
+
+def check_an_open_property_is_not_listed_as_checked(t):
+    t.file("m.pml", "int n; bit b; active proctype p() { do :: n++; assert(n != 0) od }\n"
+                    "ltl early { b == 0 }\nltl late { [] (n >= 0) }\n")
+    shown = t.run("check", "m.pml", "--max-states", "1000", status=3).stdout
+    assert "\nchecked     ltl early\nlooked for  1 assertion, deadlocks (invalid end states), ltl late," in shown, shown
+    shown = t.run("check", "m.pml", "--max-states", "1000", "--claim", "none", status=3).stdout
+    assert "\nchecked " not in shown and "\nlooked for  1 assertion" in shown, shown
+
+
+def check_sentences_about_conditions(t):
+    head = "chan box[2] = [2] of { byte }; bool up[2] = true; byte n = 2, a[3];\nactive proctype p() { box[1]!7; "
+    for guard, sentence in [
+            ("n < 2", "n < 2 is false: n is 2"), ("nempty(box[_pid])", "box[0] is empty"),
+            ("box[_pid]?[1]", "box[0] is empty"), ("full(box[1])", "box[1] holds 1 of 2 messages"),
+            ("box[1]?[8]", "the first message in box[1] is <7>, which does not match"),
+            ("!up[_pid]", "up[0] is true"), ("a[n]", "a[2] is 0"),
+            ("n == 2 && !up[1] && up[0]", "up[1] is true"), ("!(n == 2 || a[0] == 1)", "n == 2 is true: n is 2"),
+            ("empty(box[1]) || n > 2", "box[1] holds 1 of 2 messages; n > 2 is false: n is 2"),
+            ("len(box[_pid]) > a[_pid]", "len(box[_pid]) > a[_pid] is false: len(box[0]) is 0, a[0] is 0")]:
+        t.file("m.pml", head + guard + " }\n")
+        assert t.check("m.pml", status=1)["stuck"][0]["waits"][0]["because"] == sentence, guard
+        assert f"p[0] waits at m.pml:2: {sentence}\n" in t.run("check", "m.pml", status=1).stdout, guard
+
+
+def check_a_select_is_one_step(t):
+    for declared, around in [("active proctype p() { byte v;", "%s"), ("byte v; active proctype p() {", "%s"),
+                             ("active proctype p() { byte v;", "atomic { skip; %s; skip }")]:
+        t.file("m.pml", f"#define LAST 40\n{declared} {around % 'select(v : 2 .. LAST)'}; assert(v != 37) }}\n")
+        t.run("check", "m.pml", "--force", status=1)
+        for more in [], ["--chart"]:
+            shown = t.run("trail", "m.pml", "m.trail", *more).stdout
+            assert "v++" not in shown and "left out" not in shown and "< LAST" not in shown, shown
+            assert more or "select(v : 2 .. LAST): v = 37\n" in shown and "by p[0]: select(v" in shown, shown
+        assert t.run("trail", "m.pml", "m.trail", "--full").stdout.count("v++") == 35
+
+
+def check_a_value_on_the_way_is_shown_if_another_process_sees_it(t):
+    t.file("m.pml", "byte v, last = 5; bool done; active proctype p() { select(v : 1 .. last); done = true }\n"
+                    "active proctype q() { end: atomic { v == 3 -> assert(done) } }\n")
+    shown = t.run("check", "m.pml", status=1).stdout
+    assert re.findall(r"v: \d -> \d", shown) == ["v: 2 -> 3"], shown
+
+
+def check_a_fair_lasso_names_the_value_that_is_never_chosen(t):
+    for wanted in range(4):
+        for around in "%s", "atomic { %s }":
+            t.file("m.pml", f"#define N 4\nbool hit; active proctype p() {{ byte v; do :: "
+                            f"{around % 'select(v : 0 .. N - 1)'}; hit = (v == {wanted}) od }}\nltl {{ <> hit }}\n")
+            untaken = t.check("m.pml", "--fairness", "strong", status=1)["cycle"]["untaken"]
+            assert [o["statement"] for o in untaken] == [f"select(v : 0 .. N - 1): v = {wanted}"], untaken
+
+
+if __name__ == "__main__":
+    main(globals())
