@@ -71,7 +71,7 @@ def check_the_stored_screens(t):
 def check_every_example_fits(t):
     copy_models(t)
     for model in sorted(p.name for p in t.folder.iterdir() if p.suffix in (".pml", ".dve", ".pnml")):
-        lines = screen(t, model, "--max-states", "50000")
+        lines = screen(t, model, "--max-states", "50000", "--allow-c")
         assert re.match(r"cairn (trail|check) ", lines[-1]), lines
 
 
