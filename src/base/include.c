@@ -75,6 +75,8 @@ bool include_read(struct include *d, const char *at) {
     if (end != NULL && !isalnum((unsigned char)*end) && *end != '_') {
       d->kind = (enum include_kind)i;
       read_name(d, skip_blanks(d, end));
+      const size_t bare = strlen(word[i]) + strspn(end, " \t") + strlen(d->name) + 2;
+      d->is_bare = i == INCLUDE_PLAIN && d->opening != '\0' && d->end == at + bare;
       return true;
     }
   }

@@ -17,6 +17,7 @@ struct include {
   const char *hidden_end;  /* of the latest comment or literal */
   enum include_kind kind;
   bool is_hidden;  /* it stands in a comment or a literal */
+  bool is_bare;    /* it is `include`, blanks and a name, with no comment or continued line */
   char opening;    /* '"' or '<'; 0 if a macro gives the name */
   char name[4096]; /* empty in that case */
 };

@@ -166,7 +166,7 @@ static bool load(struct driver *d) {
     d->outcome->order = plan_methods(&d->plan, &d->plan.task[0], 0).order.kind->name;
   rerun_prepare(&d->rerun, l, &d->checkpoint);
   if (d->plan.ranks != NULL)
-    d->identity = cluster_identify(l, d->checkpoint.headers, d->checkpoint.identity);
+    d->identity = cluster_identify(l, d->checkpoint.headers.value, d->checkpoint.identity);
   why = why != NULL ? why : expect_refusal(&d->plan);
   if (why == NULL && !driver_is_follower(d))
     why = checkpoint_keep_old(&d->checkpoint, l->arena);

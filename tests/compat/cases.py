@@ -200,6 +200,11 @@ for memory in ["tso", "pso", "ra"]:
 for memory, n in [("pso", 2), ("ra", 4)]:
     CHECKPOINTS[f"overlooked-delayed-{memory}-{n}"] = f"delayed.pml --memory-model {memory} -D CASE={n}"
 CHECKPOINTS["delayed-tso-2"] = "delayed.pml --memory-model tso -D CASE=2"
+# Version 1.1.0 records only the first of these headers.
+for name in "plain", "comment", "macro":
+    CHECKPOINTS[f"included-{name}"] = f"included-{name}.pml --allow-c"
+    TRAILS[f"included-{name}"] = f"included-{name}.pml --allow-c --invariant 'a < 3'"
+CHECKPOINTS["included-continued"] = "included.c"
 
 # The same as CHECKPOINTS, on two MPI ranks.
 SETS = {

@@ -81,7 +81,8 @@ def unpack(w, golden, name):
     tables = [(17, RESTARTED), (23, RESTARTED_LATER), (25, RESTARTED_LAST),
               (27, {"its rules of Promela": ["overlooked-scope-*"]}),
               (29, {"its rules of Promela": ["overlooked-accept"]}),
-              (31, {"its rules of Promela": ["overlooked-delayed-*"]})]
+              (31, {"its rules of Promela": ["overlooked-delayed-*"],
+                    "an #include with a macro, a comment or a continued line": ["included-[cm]*"]})]
     return [feature for last, table in tables for feature, names in table.items()
             if version <= last and any(fnmatch.fnmatch(name, n) for n in names)][:1]
 

@@ -138,7 +138,7 @@ static void put_head(struct checkpoint *c, struct sink *sink) {
   if (c->searched == NULL)
     return;
   sink_put_number(sink, c->shape->model_hash);
-  sink_put_number(sink, c->headers);
+  sink_put_number(sink, c->headers.value);
   sink_put_number(sink, ts_stride(c->shape));
   sink_put_number(sink, c->shape->n_actions);
   for (uint32_t i = 0; i < 2; i++)
@@ -441,7 +441,7 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
 static void take_model(struct checkpoint *c, const struct ts_shape *shape) {
   sink_expect(c->sink, shape->model_hash, "was written for another model");
   if (c->has_partitions)
-    sink_expect(c->sink, c->headers, "was written for a model with other headers");
+    sink_expect(c->sink, c->headers.value, "was written for a model with other headers");
 }
 
 static void take_layout(struct checkpoint *c, const struct ts_shape *shape) {
@@ -489,17 +489,24 @@ static void report_distrust(const struct checkpoint *c) {
             c->resume, c->distrusted);
 }
 
+/* What the writer read differently, or NULL. It overlooked headers if it lacks revision 6. */
+static const char *outdated_feature(const struct checkpoint *c, const struct loaded *l) {
+  if (loaded_revisions(l) & c->lacking)
+    return "its rules of Promela";
+  if (c->headers.has_indirect && (c->lacking & IR_REVISION_6))
+    return "an #include with a macro, a comment or a continued line";
+  return c->resumed_memory == C_MEMORY_UNKNOWN ? unsound_embedded(l) : NULL;
+}
+
 /* The oldest format has only the hash of the product with a claim, which is not built yet. */
 bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   const bool is_lost = c_memory_is_lost((enum c_memory)c->resumed_memory, l->ts);
-  const char *feature = loaded_revisions(l) & c->lacking        ? "its rules of Promela"
-                        : c->resumed_memory == C_MEMORY_UNKNOWN ? unsound_embedded(l)
-                                                                : NULL;
+  const char *feature = outdated_feature(c, l);
   if (feature == NULL && !is_lost)
     return false;
   if (c->has_job) {
     sink_section(c->sink, "job");
-    sink_expect(c->sink, l->model->hash, "was written for another model");
+    sink_expect(c->sink, loaded_hash(l), "was written for another model");
   }
   sink_drop(c->sink);
   c->is_resumed = true;

@@ -10,6 +10,7 @@
 
 #include "driver/checkpoint/c_memory.h"
 #include "driver/checkpoint/checkpoint_set.h"
+#include "driver/load/headers.h"
 #include "driver/load/loader.h"
 
 #include "base/sink.h"
@@ -56,9 +57,9 @@ struct checkpoint {
   const struct options *typed;  /* the command line */
   const struct options *merged; /* `typed`, completed from the file; NULL: nothing to compare */
   const struct ts_shape *shape;
-  const struct ts *searched; /* the model of the current search, without its claim; or NULL */
-  uint64_t headers;          /* headers_hash() of the model; in files with partitions */
-  uint64_t *extra[2];        /* the caller's numbers to save and restore, or NULL */
+  const struct ts *searched;   /* the model of the current search, without its claim; or NULL */
+  struct headers_hash headers; /* its value is in files with partitions */
+  uint64_t *extra[2];          /* the caller's numbers to save and restore, or NULL */
   struct sink *sink;
   uint64_t written, bytes;            /* number of checkpoints; size of the last one */
   double seconds;                     /* total time spent writing */
@@ -104,9 +105,9 @@ static inline bool checkpoint_is_pending(const struct checkpoint *c) {
  * restart. checkpoint_begin() prints a note about it. */
 bool checkpoint_distrusts(struct checkpoint *, const struct loaded *, const struct ts_shape *,
                           bool uses_por);
-/* True, after a note, if that version read the model differently or the states depend on memory
- * of embedded C, so that nothing in the file applies. The file is then closed, and the sink
- * fails if it was written for another model. */
+/* True, after a note, if that version read the model differently or overlooked a header, or if
+ * the states depend on memory of embedded C, so that nothing in the file applies. The file is
+ * then closed, and the sink fails if it was written for another model. */
 bool checkpoint_drop_outdated(struct checkpoint *, const struct loaded *);
 /* Completes the options of a search that may be saved. If it is the search in the resumed file
  * and can be trusted, restores `extra` and sets checkpoint.resume in the options. Returns why

@@ -23,6 +23,7 @@ struct headers {
     uint32_t n, capacity;
   } found;
   uint32_t n_scanned; /* of those */
+  uint32_t n_direct;  /* of those: named by --link or by an ordinary #include */
 };
 
 /* Adds the named file from the directory of `other`. False if there is no such file. */
@@ -62,10 +63,16 @@ static void add_mentioned(struct headers *h, const struct source *source, const 
   }
 }
 
+static bool is_ordinary(const struct include *d) {
+  return d->is_bare && *d->begin == '#' && d->begin[1 + strspn(d->begin + 1, " \t")] == 'i';
+}
+
 static void scan(struct headers *h, const struct source *source) {
   for (struct include d = {.end = source->text}; include_next(&d);)
     if (d.opening != 0) {
+      const uint32_t before = h->found.n;
       add_included(h, source, d.name, d.opening == '"', d.kind == INCLUDE_NEXT);
+      h->n_direct += is_ordinary(&d) ? h->found.n - before : 0;
     } else if (!d.is_hidden) {
       h->has_macro = true;
       add_mentioned(h, source, d.begin);
@@ -94,23 +101,25 @@ static void scan_macros(struct headers *h, const struct loaded *l) {
 }
 
 /* Hashes the files of --link and the headers, transitively. */
-uint64_t headers_hash(const struct loaded *l) {
+struct headers_hash headers_hash(const struct loaded *l) {
   struct headers h = {.arena = l->arena, .model = l->source};
   uint64_t hash = 0;
   if (l->model != NULL ? l->model->embedded == NULL
                        : !(l->language->traits & LANGUAGE_IS_PROGRAM))
-    return 0;
+    return (struct headers_hash){0};
   if (l->model != NULL && l->model->embedded->has_memory) { /* else its C includes nothing */
     h.folder = l->how.include;
     h.n_folders = l->how.n_includes;
   }
   scan(&h, l->source);
+  const uint32_t n_included = h.found.n;
   for (uint32_t i = 0; i < l->how.n_links; i++) /* from the current directory */
     add_beside(&h, "", l->how.link[i]);
+  h.n_direct += h.found.n - n_included;
   scan_found(&h);
   if (h.has_macro)
     scan_macros(&h, l);
   for (uint32_t i = 0; i < h.found.n; i++)
     hash = XXH3_64bits_withSeed(h.found.at[i]->text, h.found.at[i]->length, hash);
-  return hash;
+  return (struct headers_hash){hash, .has_indirect = h.n_direct < h.found.n};
 }

@@ -7,8 +7,15 @@
 
 #include "driver/load/loaded.h"
 
-/* A hash of their contents; 0 if there are none. The model must be parsed. */
-uint64_t headers_hash(const struct loaded *);
+struct headers_hash {
+  uint64_t value; /* of their contents; 0 if there are none */
+  /* Some header is found only through a macro, a comment or the like. Checkpoints up to version
+   * 1.1.0 do not cover it. */
+  bool has_indirect;
+};
+
+/* The model must be parsed. */
+struct headers_hash headers_hash(const struct loaded *);
 
 /* Makes them sources of the model's arena, so that no output replaces one (output/target.h). */
 static inline void headers_read(const struct loaded *l) {

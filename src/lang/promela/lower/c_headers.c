@@ -125,7 +125,8 @@ static bool must_read(struct promela_lower *l, const char *path, bool hashes) {
 }
 
 /* A trail does not record -I, so the hash covers only the files that are reached from the model
- * through quoted names beside the including file (`is_hashed`). */
+ * through quoted names beside the including file (`is_hashed`). Stored files fix the hash, so
+ * only bare directives count; checkpoints cover the others by driver/load/headers.h. */
 static void read_included(const struct reader *r, const char *text, const char *includer,
                           uint32_t depth, bool is_hashed) {
   struct promela_lower *l = r->l;
@@ -136,7 +137,7 @@ static void read_included(const struct reader *r, const char *text, const char *
     const struct header file = resolve_include(l, &d, includer);
     if (file.is_system)
       continue;
-    const bool hashes = is_hashed && file.is_beside && d.kind == INCLUDE_PLAIN;
+    const bool hashes = is_hashed && file.is_beside && d.is_bare;
     if (file.path != NULL && !must_read(l, file.path, hashes))
       continue;
     const char *included = NULL;

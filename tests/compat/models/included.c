@@ -1,0 +1,3 @@
+/* included.c - a model in C whose #include is continued. */
+#include \
+    "grid.c"
