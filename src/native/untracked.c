@@ -8,6 +8,10 @@
  * The search does not restore this memory when it moves to another state, so after a change the
  * successors of a state may depend on the order of the search. To detect that, the results of
  * calls are then kept in a small cache, and compared.
+ *
+ * External state may rule that test out. Then only the set-up may change the memory: the first
+ * call of each statement that a single process runs before its first choice or loop. Other
+ * changes are detected by a hash.
  */
 #include "native/untracked.h"
 
@@ -24,6 +28,7 @@
 #include <pthread.h>
 #include <stdio.h>
 #include <string.h>
+#include <xxhash.h>
 
 enum {
   CHUNK_BYTES = 4096,
@@ -81,6 +86,8 @@ struct untracked {
   uint32_t n_fragments;
   int64_t *credit;          /* by fragment: bytes that may be compared after its calls */
   uint64_t unchecked_calls; /* calls since the last comparison */
+  bool *is_setup;           /* by fragment: its next call belongs to the set-up */
+  uint64_t hash;            /* of the contents at the last comparison, while watches_setup() */
   bool has_mark;
   bool is_at_mark; /* no call has happened since the memory was equal to the mark */
 };
@@ -134,12 +141,51 @@ static void forget_results(struct untracked *u) {
   u->results = NULL;
 }
 
+static bool watches_setup(const struct untracked *u) {
+  return u->imports.external != NULL && !u->memory.changes_after_setup &&
+         !u->memory.is_on_trial;
+}
+
+/* True if the hash has changed. */
+static bool renew_hash(struct untracked *u) {
+  const uint64_t before = u->hash;
+  u->hash = 0;
+  for (uint32_t i = 0; i < u->chunks.n; i++)
+    u->hash = XXH3_64bits_withSeed(u->chunks.at[i].at, u->chunks.at[i].bytes, u->hash);
+  return u->hash != before;
+}
+
+/* The only edge that leaves the location, if exactly `n_entries` lead there; or NULL. */
+static const struct ir_edge *only_edge(const struct ir_process *p, uint32_t location,
+                                       uint32_t n_entries) {
+  const struct ir_edge *found = NULL;
+  uint32_t n_in = 0, n_out = 0;
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *e = ir_original_edge(p, i);
+    n_in += e->to == location && !(e->flags & IR_ENDS);
+    n_out += e->from == location;
+    found = e->from == location ? e : found;
+  }
+  return n_in == n_entries && n_out == 1 && !(found->flags & IR_ENDS) ? found : NULL;
+}
+
+/* Marks the set-up of a process, and that of the processes which it starts meanwhile. */
+static void mark_setup(struct untracked *u, const struct ir_process *p) {
+  for (const struct ir_edge *e = only_edge(p, p->initial, 0); e != NULL;
+       e = only_edge(p, e->to, 1))
+    for (const struct ir_effect *f = e->effect; f < e->effect + e->n_effects; f++)
+      if (f->kind == IR_C_CODE)
+        u->is_setup[f->fragment->number] = true;
+      else if (f->kind == IR_RUN && f->process->max_instances == 1)
+        mark_setup(u, f->process);
+}
+
 /* Cuts the regions into chunks and saves their current contents as the initial ones. */
 void untracked_snapshot(struct untracked *u) {
   struct arena *arena = u->arena;
   assert(!u->has_mark);
   find_regions(u);
-  u->memory.has_changed = false;
+  u->memory.has_changed = u->memory.changes_after_setup = false;
   u->memory.variables = NULL;
   u->n_named = 0;
   forget_results(u);
@@ -161,6 +207,12 @@ void untracked_snapshot(struct untracked *u) {
     }
   }
   u->memory.is_large = u->memory.bytes >= LARGE_BYTES;
+  if (!watches_setup(u))
+    return;
+  renew_hash(u);
+  for (uint32_t i = 0; i < u->model->n_active; i++)
+    if (ir_is_single(u->model, u->model->active[i]))
+      mark_setup(u, u->model->active[i]);
 }
 
 /* ---- detecting changes ---- */
@@ -221,6 +273,8 @@ static void compare(struct untracked *u) {
       name_changes(u);
     }
   }
+  if (u->unchecked_calls > 0 && u->memory.has_changed && watches_setup(u))
+    u->memory.changes_after_setup = renew_hash(u);
   u->unchecked_calls = 0;
 }
 
@@ -228,9 +282,12 @@ static void compare(struct untracked *u) {
  * only if no other call happened since the last comparison. */
 void untracked_after_call(struct untracked *u, uint32_t fragment) {
   u->is_at_mark = false;
-  if (u->memory.has_changed)
+  if (u->memory.has_changed && !watches_setup(u))
     return;
-  const bool is_only_suspect = u->unchecked_calls++ == 0;
+  if (u->is_setup[fragment])
+    renew_hash(u);
+  u->is_setup[fragment] = false;
+  const bool is_only_suspect = u->unchecked_calls++ == 0 && !u->memory.has_changed;
   u->credit[fragment] += BYTES_PER_CALL;
   if (u->credit[fragment] < 0)
     return;
@@ -293,13 +350,15 @@ size_t untracked_find_address(const struct untracked *u, const uint8_t *bytes, s
 /* ---- restoring ---- */
 
 /* Unchanged chunks are not written: they may be untouched pages, or code of libtcc. */
-static void restore(const struct untracked *u) {
+static void restore(struct untracked *u) {
   for (uint32_t i = 0; i < u->chunks.n && u->memory.has_changed; i++) {
     const struct chunk *c = &u->chunks.at[i];
     const uint8_t *wanted = c->marked != NULL ? c->marked : c->initial;
     if (memcmp(c->at, wanted, c->bytes) != 0)
       memcpy(c->at, wanted, c->bytes);
   }
+  if (u->memory.has_changed && watches_setup(u))
+    renew_hash(u);
 }
 
 static void forget_mark(struct untracked *u) {
@@ -401,6 +460,7 @@ static struct untracked *open_copy(struct untracked of) {
   u->memory.request = request;
   u->recorder = pthread_self();
   u->credit = ARENA_ARRAY(u->arena, u->n_fragments + (size_t)1, int64_t);
+  u->is_setup = ARENA_ARRAY(u->arena, u->n_fragments + (size_t)1, bool);
   untracked_snapshot(u);
   u->loaded = u->chunks;
   return u;

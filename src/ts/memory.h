@@ -55,6 +55,7 @@ struct ts_external {
 struct ts_memory {
   void (*request)(struct ts_memory *, enum ts_memory_request);
   bool has_changed;             /* at some time since the model was loaded */
+  bool changes_after_setup;     /* kept only with external state; see native/untracked.c */
   bool is_aside;                /* TS_MEMORY_SET_ASIDE has had the memory for its copy */
   bool is_large;                /* a request takes far longer than an ordinary event */
   bool seeks_addresses;         /* the caller wants `has_addresses` kept up to date */

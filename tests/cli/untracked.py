@@ -113,8 +113,53 @@ def check_files_and_locks_do_not_hide_it(t):
     holds(t, 'c_decl { FILE *f; }\ninit { c_code { f = fopen("log", "w"); }; do :: c_code { fputs("y", f); }'
           " :: break od; c_code { fclose(f); } }")
     assert (t.folder / "log").read_text() == "y"
-    for work in 'fclose(fopen("log", "r+")); sold++', 'remove("log"); sold++':
-        assert "(not tested)" in holds(t, TILLS % ("int sold;", work, "1")).stdout
+
+
+def untested(t, text, *words):
+    t.file("m.pml", text)
+    said = t.run("check", "-q", "m.pml", "--allow-c", *words, status=3).stdout
+    assert "prevents a test" in said and "'sold'" in said and "c_track" in said, (text, said)
+
+
+def check_a_change_that_cannot_be_tested_is_no_proof(t):
+    t.need("cc")
+    text = TILLS % ("int sold;", 'remove("log"); sold++', "sold < 5")
+    untested(t, text)
+    assert "errors: 0" in t.run("spin", "-run", "m.pml").stdout
+    t.file("m.pml", text + 'c_track "&sold" "sizeof sold"')
+    t.run("check", "m.pml", "--allow-c", status=1)
+    holds(t, TILLS % ("int sold;", 'remove("log"); sold++', "1") + 'c_track "&sold" "sizeof sold" "UnMatched"')
+
+
+@large
+def check_each_kind_of_external_state(t):
+    t.need("cc")
+    t.file("log", "")
+    for work in 'fclose(fopen("log", "r+"))', 'close(open("log", O_RDONLY))', 'fclose(fopen("/dev/null", "r"))':
+        untested(t, TILLS % ("int sold;", work + "; sold++", "sold < 500"))
+    untested(t, TILLS % ("int sold;", 'fopen("log", "r"); sold++', "sold < 500"))
+    t.file("part.c", "_Thread_local int depth; void enter(void) { depth = 1; }")
+    untested(t, TILLS % ("int sold; void enter(void);", "enter(); sold++", "sold < 500"), "--link", "part.c")
+    for body in ("init { do :: SELL; assert(c_expr { sold < 5 }) od }",
+                 "init { again: SELL; assert(c_expr { sold < 5 }); goto again }",
+                 "init { if :: SELL :: skip fi; assert(c_expr { sold }) }",
+                 "init { c_code { sold = 1; }; do :: SELL od }",
+                 "proctype P() { SELL }\ninit { do :: run P(); _nr_pr == 1 od }",
+                 "active proctype P() { SELL }\ninit { skip }"):
+        untested(t, "c_decl { int sold; }\n" + body.replace("SELL", 'c_code { remove("log"); sold++; }'))
+
+
+@large
+def check_a_setup_from_a_file_keeps_its_proof(t):
+    t.file("data", "abcd")
+    read = 'c_code { fd = open("data", O_RDONLY); }; c_code { read(fd, table, 4); close(fd); }'
+    text = ("c_decl { char table[4]; int fd; }\nbyte i;\n"
+            "proctype P() { do :: c_code { now.i = (now.i + 1) % 4; }; assert(c_expr { table[now.i] }) od }\n")
+    for start in (f"init {{ {read}; run P(); run P() }}", f"init {{ atomic {{ i = 1; {read}; run P() }} }}",
+                  f"init {{ d_step {{ i = 1; {read} }}; run P() }}",
+                  f"proctype Setup() {{ {read}; run P() }}\ninit {{ run Setup() }}"):
+        for compiler in "auto", "tcc":
+            holds(t, text + start, "--compiler", compiler)
 
 
 @large

@@ -362,18 +362,26 @@ static const char *test_dependence(const struct attempt *a) {
       .is_deadlock_free = covers && a->system.product == NULL && a->search.deadlock_is_error,
       .mutes = !a->plan->mode.shares_streams};
   const enum dependence found = dependence_test(&task, l->budget);
-  if (found != DEPENDENCE_FOUND)
+  if (found == DEPENDENCE_UNSEEN || found == DEPENDENCE_NO_MEMORY)
     return found == DEPENDENCE_UNSEEN ? NULL : LOADED_NO_MEMORY;
   const struct ts_memory *memory = ts_watched_memory(l->ts);
   const char *which = memory->variables;
   if (which == NULL && memory->position.file != NULL)
     which = arena_printf(l->arena, "changed at %s:%u", memory->position.file,
                          memory->position.line);
+  which = which != NULL ? which : "a static variable";
+  if (found == DEPENDENCE_UNTESTED)
+    return arena_printf(
+        l->arena,
+        "no error was found, but steps change C memory outside the state (%s), "
+        "and external state (%s) prevents a test of whether they depend on it: add it "
+        "to the state with c_track, and mark it \"UnMatched\" if it only keeps statistics",
+        which, memory->external->name);
   return arena_printf(
       l->arena,
       "no error was found, but steps depend on C memory outside the state (%s): "
       "add it to the state%s",
-      which != NULL ? which : "a static variable", l->model != NULL ? " with c_track" : "");
+      which, l->model != NULL ? " with c_track" : "");
 }
 
 /* outcome->reason says why the result does not prove what it seems to, and is NULL if it does.

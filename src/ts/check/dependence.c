@@ -337,18 +337,24 @@ static bool open_and_run(const struct dependence_task *task, struct budget *budg
   return is_open;
 }
 
+/* A walk that meets a file which it cannot imitate makes this false. */
+static bool allows_trials(const struct ts_memory *memory) {
+  return memory->external == NULL || memory->external->allows_trials;
+}
+
 enum dependence dependence_test(const struct dependence_task *task, struct budget *budget) {
   struct ts_memory *memory = ts_watched_memory(task->ts);
   const uint32_t rigour = 1u + task->is_error_free + task->is_deadlock_free;
-  if (!ts_watched_has_changed(task->ts) ||
-      (memory->external != NULL && !memory->external->allows_trials) ||
-      task->ts->shape->n_initial == 0)
+  if (!ts_watched_has_changed(task->ts) || task->ts->shape->n_initial == 0)
     return DEPENDENCE_UNSEEN;
   memory->request(memory, TS_MEMORY_NAME);
-  if (!memory->decides_steps && memory->rigour < rigour) {
+  if (allows_trials(memory) && !memory->decides_steps && memory->rigour < rigour) {
     if (!open_and_run(task, budget))
       return DEPENDENCE_NO_MEMORY;
     memory->rigour = rigour;
   }
-  return memory->decides_steps ? DEPENDENCE_FOUND : DEPENDENCE_UNSEEN;
+  if (memory->decides_steps)
+    return DEPENDENCE_FOUND;
+  return memory->changes_after_setup && !allows_trials(memory) ? DEPENDENCE_UNTESTED
+                                                               : DEPENDENCE_UNSEEN;
 }

@@ -21,7 +21,13 @@ struct dependence_task {
   bool mutes; /* standard output and error are closed to the C code meanwhile */
 };
 
-enum dependence { DEPENDENCE_UNSEEN, DEPENDENCE_FOUND, DEPENDENCE_NO_MEMORY };
+enum dependence {
+  DEPENDENCE_UNSEEN,
+  DEPENDENCE_FOUND,
+  DEPENDENCE_UNTESTED, /* external state allows no trials, and the memory changes after set-up
+                        */
+  DEPENDENCE_NO_MEMORY
+};
 
 /* Does nothing unless the memory has changed, and any external state allows trials. Afterwards
  * the memory is reset. */
