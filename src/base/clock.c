@@ -23,6 +23,7 @@ enum { WORK_SLOWDOWN = 10, READING_NANOSECONDS = 1000 };
 static bool counts_work;
 static _Atomic uint64_t spent; /* nanoseconds */
 static atomic_bool stop_requested;
+static atomic_int stop_signal;
 static _Thread_local const atomic_bool *own_stop;
 
 /* Runs before any thread or signal handler can read the clock. */
@@ -73,6 +74,7 @@ static void on_signal(int number) {
   static _Atomic double first;
   double earlier = 0;
   const double now = clock_real();
+  atomic_store(&stop_signal, number);
   clock_request_stop();
   if (number == SIGXCPU || number == SIGUSR1 ||
       atomic_compare_exchange_strong(&first, &earlier, now) ||
@@ -103,6 +105,10 @@ void clock_watch_signals(void) {
 bool clock_stop_requested(void) {
   return atomic_load_explicit(&stop_requested, memory_order_relaxed) ||
          (own_stop != NULL && atomic_load_explicit(own_stop, memory_order_relaxed));
+}
+
+int clock_stop_signal(void) {
+  return atomic_load(&stop_signal);
 }
 
 const atomic_bool *clock_stop_by(const atomic_bool *own) {

@@ -30,6 +30,8 @@ void clock_watch_signals(void);
 /* Has the effect of a first signal, however often it is called. Safe in a signal handler. */
 void clock_request_stop(void);
 bool clock_stop_requested(void);
+/* The latest signal that has requested a stop, or 0. */
+int clock_stop_signal(void);
 
 /* Makes clock_stop_requested() also true in this thread while *own is set. NULL removes the
  * flag. Returns the previous one. */

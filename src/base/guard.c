@@ -178,7 +178,7 @@ bool guard_is_inside(void) {
   return mine.innermost != NULL || mine.is_loading;
 }
 
-static _Noreturn void end_without_verdict(void) {
+void guard_end_without_verdict(void) {
   fputs("error: the model's C code ends the process, so there is no verdict\n", stderr);
   fflush(NULL);
   _exit(EXIT_INCONCLUSIVE);
@@ -188,14 +188,14 @@ void guard_end_process(void) {
   if (mine.innermost != NULL)
     leave_with(GUARD_ABORT);
   if (!is_forked && (mine.is_loading || opened > 0))
-    end_without_verdict();
+    guard_end_without_verdict();
 }
 
 /* The C library is ending the process or the thread by a way that nothing has intercepted. It
  * is too late to end only the call. */
 static void on_end(void) {
   if (guard_is_inside())
-    end_without_verdict();
+    guard_end_without_verdict();
 }
 
 static void on_fork(void) {

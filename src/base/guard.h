@@ -61,6 +61,8 @@ void guard_fail_division(void);
  * Where no call can be ended, it ends the process with a message and EXIT_INCONCLUSIVE. It
  * returns in a child that the code has forked, and if no user code is in use. */
 void guard_end_process(void);
+/* That message and status. */
+_Noreturn void guard_end_without_verdict(void);
 /* Whether this thread runs user code: in a guarded call, or in the dynamic loader. */
 bool guard_is_inside(void);
 /* Brackets a call of the dynamic loader, which runs constructors or destructors. It holds a

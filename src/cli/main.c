@@ -2,6 +2,7 @@
  * status. */
 #include "cli/check/mpi_launch.h"
 #include "cli/command.h"
+#include "cli/common/supervisor.h"
 #include "cli/help/combinations.h"
 #include "cli/help/help.h"
 #include "cli/mutate/campaign.h"
@@ -12,6 +13,7 @@
 #include "base/pipes.h"
 #include "base/system/system.h"
 #include "base/terminal.h"
+#include "lang/lang.h"
 #include "report/format/outfile.h"
 
 #include <errno.h>
@@ -20,6 +22,7 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 /* True if standard output is text for people, not a format for programs. */
@@ -115,6 +118,22 @@ static bool rewrite_help(int argc, char **argv) {
   return true;
 }
 
+/* A model without a known extension may be a shared object. `cairn spin` decides for itself. */
+static bool may_run_c(const struct options *o) {
+  if (o->command == COMMAND_SPIN || o->command == COMMAND_AUTOMATON ||
+      o->command == COMMAND_BENCH)
+    return false;
+  const bool has_several = o->command == COMMAND_CHECK || o->command == COMMAND_TEST;
+  for (uint32_t i = 0; i < o->n_operands && (i == 0 || has_several); i++) {
+    const struct language *language = language_of_file(o->operand[i]);
+    struct stat info;
+    if (language != NULL ? (language->traits & LANGUAGE_IS_PROGRAM) != 0
+                         : stat(o->operand[i], &info) != 0 || !S_ISDIR(info.st_mode))
+      return true;
+  }
+  return o->value[OPTION_ALLOW_C].given;
+}
+
 int main(int argc, char **argv) {
   struct options options;
   reserve_standard_fds();
@@ -133,10 +152,13 @@ int main(int argc, char **argv) {
                   target_parse_options(&options, argc, argv, buffer);
   fit_terminal(&options);
   options.messages = stderr;
+  const bool may_use_mpi = options_entry(OPTION_MPI)->commands >> options.command & 1;
+  const bool uses_mpi = may_use_mpi && options.value[OPTION_MPI].given && !options.wants_help;
+  if (ok && !uses_mpi && may_run_c(&options))
+    supervisor_begin();
   if (!SYSTEM_IS_BROWSER && options.command != COMMAND_LSP && options.command != COMMAND_DAP)
     pipes_keep_copies();
-  const bool may_use_mpi = options_entry(OPTION_MPI)->commands >> options.command & 1;
-  if (may_use_mpi && options.value[OPTION_MPI].given && !options.wants_help) {
+  if (uses_mpi) {
     run_with_mpi(&options);
   } else if (!ok) {
     fprintf(stderr, "error: %s\n", options.problem);
@@ -157,5 +179,6 @@ int main(int argc, char **argv) {
     status = finish(run_command(&options));
   }
   free(buffer);
+  supervisor_announce(status);
   return status;
 }

@@ -24,7 +24,7 @@ cli_lib = static_library('cli', installed_only, files(
   'check/batch.c', 'check/check.c', 'check/child.c',
   'check/mpi_launch.c', 'check/remote.c', 'check/serve.c', 'check/side_by_side.c',
   'check/sizes.c', 'check/test_comments.c',
-  'common/expand.c', 'common/option_file.c',
+  'common/expand.c', 'common/option_file.c', 'common/supervisor.c',
   'help/combinations.c', 'help/completion.c', 'help/help.c', 'help/manual.c',
   'info/info.c',
   'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',

@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
 """Linked C keeps its own names, cannot end the process with a pass, and its headers are found."""
 
+import os
+import signal
 import subprocess
 import sys
 
 from foreign import COUNT, model
 from fresh_c import compile_c, library
-from harness import large, main
+from harness import HANG_SECONDS, large, main
 
 HEADERS = "".join(f"#include <{name}.h>\n" for name in
                   "err error pthread signal stdio stdlib sys/syscall sys/wait threads unistd".split())
@@ -138,6 +140,59 @@ def check_an_ending_outside_a_step_is_no_pass(t):
         assert NO_VERDICT in t.run("check", "m.pml", "--allow-c", *library(t, text), status=3).stderr, text
     t.file("m.pml", 'c_decl { int one(void); }\nc_state "int x" "Global" "one()"\ninit { skip }')
     t.error("check", "m.pml", "--allow-c", *library(t, HEADERS + "int one(void) { _exit(0); }"), says=ENDED)
+
+
+def check_an_ending_that_nothing_intercepts_is_no_pass(t):
+    t.need("cc")
+    hidden = '#include <dlfcn.h>\nvoid leave(int status) { ((void (*)(int))dlsym(dlopen(0, RTLD_NOW), "_exit"))(status); }'
+    for status in 0, 1:
+        t.file("m.c", model(f"if (s.x == 3) leave({status}); " + COUNT, before=hidden))
+        assert NO_VERDICT in t.run("check", "m.c", status=3).stderr
+    t.file("m.c", model("if (s.x == 3) leave(0); " + COUNT, before=hidden))
+    t.file("good.pml", "init { skip }")
+    assert "ended unexpectedly" in t.run("check", "good.pml", "m.c", status=3).stdout
+
+
+@large
+def check_a_constructor_cannot_end_any_command(t):
+    t.need("cc")
+    t.file("m.pml", "// cairn test:\n" + THIRD_CALL)
+    t.run("spin", "-a", "m.pml")
+    # Only Cairn loads this code into a process that has libzstd: pan itself must get to run it.
+    start = HEADERS + ('#include <dlfcn.h>\nint calls; void work(void) {}\n__attribute__((constructor)) static void f(void)'
+                       ' { if (dlsym(dlopen(0, RTLD_NOW), "ZSTD_versionNumber")) %s; }')
+    for ending in "_exit(0)", 'execl("/bin/true", "true", (char *)0)', "syscall(SYS_exit_group, 0)":
+        link = library(t, start % ending)
+        for command in "check", "sim", "graph":
+            assert NO_VERDICT in t.run(command, "m.pml", "--allow-c", *link, status=3).stderr, (command, ending)
+        assert t.run("test", "m.pml", "--allow-c", *link, status=None).returncode != 0, ending
+        assert NO_VERDICT in t.run("spin", "-run", "-link", "part.c", "m.pml", status=3).stderr, ending
+        compile_c(t, "-w", "-o", "pan", "pan.c", "part.c")
+        done = subprocess.run(["./pan"], cwd=t.folder, env=t.environment, capture_output=True, text=True)
+        assert done.returncode == 3 and NO_VERDICT in done.stderr, (ending, done)
+        compile_c(t, "-shared", "-fPIC", "-I", f"{t.source}/include", "-o", "m.so",
+                  t.file("m.c", model(before=start % ending)))
+        for name in "m.so", t.file("model", (t.folder / "m.so").read_bytes()):
+            assert NO_VERDICT in t.run("check", name, status=3).stderr, ending
+
+
+@large
+def check_signals_reach_a_check_of_c(t):
+    """The check runs in a child. communicate() returns only when that has closed its streams too."""
+    def signalled(command, send, number):
+        process = t.start(command, "m.pml", "--allow-c", *(["--steps", "4000000000", "-q"] if command == "sim" else []),
+                          start_new_session=True, text=True, preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
+        assert "begun\n" in process.stderr
+        send(process.pid, number)
+        return process.communicate(timeout=HANG_SECONDS)[0], process.returncode
+
+    t.file("m.pml", 'int x;\ninit { c_code { fputs("begun\\n", stderr); }; do :: x++; c_code { usleep(1000); } od }')
+    for send in os.kill, os.killpg:
+        for number in signal.SIGINT, signal.SIGTERM, signal.SIGUSR1:
+            said, status = signalled("check", send, number)
+            assert status == 3 and "interrupted" in said, (send, number, status, said)
+        assert signalled("sim", send, signal.SIGTERM)[1] == -signal.SIGTERM
+    assert signalled("check", os.kill, signal.SIGKILL)[1] == -signal.SIGKILL
 
 
 @large

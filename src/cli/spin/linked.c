@@ -8,6 +8,7 @@
  */
 #include "cli/spin/spin.h"
 
+#include "cli/common/supervisor.h"
 #include "options/errors.h"
 
 #include "base/system/object.h"
@@ -34,6 +35,7 @@ static uintptr_t load(struct arena *arena, int file, bool *is_dynamic) {
     return 0;
   const struct text object = {
       .at = image, .length = size, .budget = arena_budget(arena), .purpose = BUDGET_CODE};
+  supervisor_begin();
   void *library = load_library(&object, LOAD_PROGRAM, &copy);
   return library != NULL ? object_base(library) : 0;
 }

@@ -9,6 +9,7 @@
  */
 #include "cli/spin/verify.h"
 
+#include "cli/common/supervisor.h"
 #include "driver/load/loader.h"
 #include "options/errors.h"
 
@@ -146,6 +147,8 @@ static bool read_model(struct verification *v) {
     v->search.writes_trails = c != NULL && (c->uses & IR_PUTRAIL);
     v->search.has_unchecked |= c != NULL && spin_has(s, SPIN_C_SET_UP);
     pass_macros(s, &l);
+    if (c != NULL)
+      supervisor_begin();
   }
   loaded_close(&l);
   return fine;
