@@ -225,6 +225,28 @@ def check_short_jobs_continue_within_merges(t):
 
 
 @large
+def check_short_jobs_without_a_disk_get_as_far_as_one_run(t):
+    """In some of these budgets, a search declines `sorted` and migrates to `tree`, where later jobs must stay."""
+    if public.lack("models/dve"):
+        t.skip(public.lack("models/dve"))
+    n_in_tree = 0
+    for kib in range(12136, 12520, 32):
+        words = [str(public.SHARED / "models/dve/rether.4.dve"), "--threads", "3", "--disk", "0", "--plan", "none", "--force",
+                 "--compiler", "tcc", "--memory", f"{kib}K", "--max-states", "180000", "--checkpoint", "saved", "-q"]
+        said = t.run("check", *words, status=3).stdout
+        if "memory" in said:
+            continue
+        said, jobs = "time limit", []
+        while "time limit" in said:
+            said = t.run("check", *words, "--time", "0.11", *["--resume", "saved"] * bool(jobs), status=3).stdout
+            jobs.append(said)
+            assert len(jobs) < 100 and "memory" not in said, (kib, jobs)
+        n_in_tree += any("store tree" in job for job in jobs)
+    if n_in_tree == 0:
+        t.skip("the program has another size here, so no search migrates to `tree`")
+
+
+@large
 def check_narrow_levels_take_linear_work(t):
     """The work clock counts the blocks that are read. There is no memory for a filter."""
     t.environment["CAIRN_SCALE"] = "4"

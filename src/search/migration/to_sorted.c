@@ -66,19 +66,27 @@ void search_release_reserve(struct search *s) {
   s->migration.reserve = 0;
 }
 
+/* Without a disk, the states go from the first store straight to `sorted`: a compressing one
+ * would free too little on the way. So a search that is in one has declined before it was
+ * saved.
+ */
+static bool has_passed_sorted(const struct search *s) {
+  return s->store_kind != store_kinds[0] && !s->migration.follows_others && !disk_holds(s, 1);
+}
+
 void search_hold_reserve(struct search *s) {
   if (s->migration.reserve > 0 || !search_may_sort(s))
     return;
+  s->migration.probed_disk = s->options->disk;
+  (void)disk_probe(&s->migration.probed_disk);
   const uint64_t bytes =
       sorted_kind()->deferral->min_bytes(s->shape) + rows_bytes(s->shape, STORE_DRAIN);
   const uint64_t all = budget_used(s->budget, BUDGET_STORE) +
                        budget_used(s->budget, BUDGET_PARENTS) + budget_left(s->budget);
-  if (all < bytes + bytes / SPARE_PART)
+  if (all < bytes + bytes / SPARE_PART || has_passed_sorted(s))
     s->migration.declines_sorting = true;
   else if (budget_claim(s->budget, BUDGET_OTHER, bytes))
     s->migration.reserve = bytes;
-  s->migration.probed_disk = s->options->disk;
-  (void)disk_probe(&s->migration.probed_disk);
 }
 
 /* Such a search would probably fill the disk, only to give the same advice. */
