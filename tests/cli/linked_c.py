@@ -144,7 +144,8 @@ def check_an_ending_outside_a_step_is_no_pass(t):
 
 def check_an_ending_that_nothing_intercepts_is_no_pass(t):
     t.need("cc")
-    hidden = '#include <dlfcn.h>\nvoid leave(int status) { ((void (*)(int))dlsym(dlopen(0, RTLD_NOW), "_exit"))(status); }'
+    hidden = ('#include <dlfcn.h>\n'
+              'void leave(int status) { ((void (*)(int))dlsym(dlopen(0, RTLD_NOW), "_exit"))(status); }')
     for status in 0, 1:
         t.file("m.c", model(f"if (s.x == 3) leave({status}); " + COUNT, before=hidden))
         assert NO_VERDICT in t.run("check", "m.c", status=3).stderr
@@ -159,7 +160,8 @@ def check_a_constructor_cannot_end_any_command(t):
     t.file("m.pml", "// cairn test:\n" + THIRD_CALL)
     t.run("spin", "-a", "m.pml")
     # Only Cairn loads this code into a process that has libzstd: pan itself must get to run it.
-    start = HEADERS + ('#include <dlfcn.h>\nint calls; void work(void) {}\n__attribute__((constructor)) static void f(void)'
+    start = HEADERS + ('#include <dlfcn.h>\nint calls; void work(void) {}\n'
+                       '__attribute__((constructor)) static void f(void)'
                        ' { if (dlsym(dlopen(0, RTLD_NOW), "ZSTD_versionNumber")) %s; }')
     for ending in "_exit(0)", 'execl("/bin/true", "true", (char *)0)', "syscall(SYS_exit_group, 0)":
         link = library(t, start % ending)
@@ -181,7 +183,8 @@ def check_signals_reach_a_check_of_c(t):
     """The check runs in a child. communicate() returns only when that has closed its streams too."""
     def signalled(command, send, number):
         process = t.start(command, "m.pml", "--allow-c", *(["--steps", "4000000000", "-q"] if command == "sim" else []),
-                          start_new_session=True, text=True, preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
+                          start_new_session=True, text=True,
+                          preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
         assert "begun\n" in process.stderr
         send(process.pid, number)
         return process.communicate(timeout=HANG_SECONDS)[0], process.returncode

@@ -231,8 +231,9 @@ def check_short_jobs_without_a_disk_get_as_far_as_one_run(t):
         t.skip(public.lack("models/dve"))
     n_in_tree = 0
     for kib in range(12136, 12520, 32):
-        words = [str(public.SHARED / "models/dve/rether.4.dve"), "--threads", "3", "--disk", "0", "--plan", "none", "--force",
-                 "--compiler", "tcc", "--memory", f"{kib}K", "--max-states", "180000", "--checkpoint", "saved", "-q"]
+        words = [str(public.SHARED / "models/dve/rether.4.dve"), "--threads", "3", "--disk", "0", "--plan", "none",
+                 "--force", "--compiler", "tcc", "--memory", f"{kib}K", "--max-states", "180000",
+                 "--checkpoint", "saved", "-q"]
         said = t.run("check", *words, status=3).stdout
         if "memory" in said:
             continue
