@@ -78,10 +78,10 @@ def line_of(text, pattern):
 # Of each model what names the failure, and for Cairn, Spin and Rumur what explains it (None: nothing does).
 WHAT = {
     "lock": (r"inside ?== ?1|one is inside", (r"where inside = 2", r"inside = 2$", r"at.1.:critical")),
-    "philosophers": (r"invalid end state|deadlock", (r"needs !fork", None, None)),
+    "philosophers": (r"invalid end state|deadlock", (r"fork\[\d\] is true", None, None)),
     "buffer": (r"index of 'ring'|array index|index out of range", (r"the index head is 3", r"indexing ring.3.", r"head:3")),
     "counter": (r"n ?== ?2|both were added", (r"where n = 1", r"^\s+n = 1$", r"^n:1$")),
-    "handshake": (r"invalid end state|deadlock", (r"needs such a message", None, None)),
+    "handshake": (r"invalid end state|deadlock", (r"which does not match", None, None)),
 }
 
 SHOWN = "philosophers"
@@ -91,7 +91,7 @@ def example(texts):
     page = ["Cairn:", "", f"    $ build/cairn check bench/explain/{SHOWN}.pml | grep . | head -10"]
     page += ["    " + line for line in first_lines(texts["Cairn"])]
     page += ["", "At the end it shows where each process is, and what it waits for:", "", "```text"]
-    page += [line for line in texts["Cairn"].splitlines() if re.search(r" needs |^ {20,}\d+, ", line)] + ["```"]
+    page += [line for line in texts["Cairn"].splitlines() if re.search(r" waits at | likewise ", line)] + ["```"]
     for tool in ("Spin", "Rumur"):
         page += ["", f"{tool}:", "", "```text"] + [line.replace("\t", "  ") for line in first_lines(texts[tool])] + ["```"]
     return "\n".join(page) + "\n"

@@ -67,6 +67,13 @@ def check_the_stored_screens(t):
     assert not differences, "\n".join(differences)
 
 
+def check_the_manual_shows_a_stored_screen(t):
+    stored = (Path(t.source) / "tests" / "screens" / "lease.txt").read_text().splitlines()
+    page = (Path(t.source) / "docs" / "guide" / "counterexamples.md").read_text()
+    shown = page.partition("```text\n")[2].partition("```")[0].splitlines()
+    assert shown[0] == stored[0] and without_figures(shown[2:]).splitlines() == stored[1:], shown
+
+
 @large
 def check_every_example_fits(t):
     copy_models(t)

@@ -12,7 +12,8 @@
 
 #include <string.h>
 
-enum { MAX_TITLE = 34 /* columns */, TITLE_BYTES = 4 * MAX_TITLE + 8 };
+/* In columns. The lines below the properties are aligned only with titles up to MAX_LABEL. */
+enum { MAX_TITLE = 34, MAX_LABEL = 20, TITLE_BYTES = 4 * MAX_TITLE + 8 };
 static const char not_checked[] = "not checked";
 
 struct table {
@@ -20,6 +21,7 @@ struct table {
   struct outcome_overview how;
   FILE *out;
   int title_width, word_width;
+  int label_width; /* of the lines below the properties */
 };
 
 struct title {
@@ -143,7 +145,7 @@ static void print_row(const struct table *t, const struct outcome_claim *c) {
 /* The verdict has the states of one search, unless it is a violation. */
 static void print_statistics(const struct table *t) {
   const struct outcome_totals *all = &t->run->totals;
-  fprintf(t->out, "%-*s", t->title_width, "statistics");
+  fprintf(t->out, "%-*s", t->label_width, "statistics");
   if (all->searches > 1 || t->run->verdict == OUTCOME_VIOLATED)
     fprintf(t->out, "%s state%s%s, ", number_count(all->states).at, number_plural(all->states),
             all->searches > 1 ? " in all" : "");
@@ -177,7 +179,8 @@ static void widen(struct table *t, const struct outcome_claim *c) {
 }
 
 void outcome_print_overview(const struct outcome *run, struct outcome_overview how, FILE *out) {
-  struct table t = {run, how, out, (int)strlen(not_checked) + 2, 0};
+  const int narrowest = (int)strlen(not_checked) + 2;
+  struct table t = {.run = run, .how = how, .out = out, .title_width = narrowest};
   struct outcome_claim safety;
   const bool adds_safety = find_safety(run, &safety);
   if (adds_safety)
@@ -188,8 +191,9 @@ void outcome_print_overview(const struct outcome *run, struct outcome_overview h
     print_row(&t, &safety);
   for (uint32_t i = 0; i < run->n_claims; i++)
     print_row(&t, &run->claim[i]);
-  char label[MAX_TITLE + 3];
-  snprintf(label, sizeof label, "%-*s", t.title_width, not_checked);
+  char label[MAX_LABEL + 1];
+  t.label_width = t.title_width <= MAX_LABEL ? t.title_width : narrowest;
+  snprintf(label, sizeof label, "%-*s", t.label_width, not_checked);
   outcome_print_not_checked(run, label, out);
   print_statistics(&t);
 }
