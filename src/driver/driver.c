@@ -339,7 +339,9 @@ void driver_revise(struct driver *d, void (*change)(struct driver *, const struc
 /* The progress line must not overwrite a model that is being typed. */
 static void run(struct driver *d) {
   const bool is_typed = strcmp(d->outcome->model, "-") == 0 && terminal_is(stdin);
-  progress_open(&d->job.reporter.line, is_typed ? NULL : d->job.reporter.client.terminal,
+  const struct progress_client *client = &d->job.reporter.client;
+  FILE *out = client->log != NULL ? client->log : client->terminal;
+  progress_open(&d->job.reporter.line, is_typed ? NULL : out, client->log != NULL,
                 d->job.stop.began, d->job.stop.deadline);
   if (setjmp(d->out_of_memory) != 0) {
     schedule_abandon(&d->scheduler);

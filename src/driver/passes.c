@@ -225,10 +225,11 @@ static struct driver *resume(struct passes *p) {
 struct driver *driver_run(const struct driver_request *request) {
   const struct options *o = request->options;
   struct passes p = {.request = *request};
+  p.request.client.log = reporter_log_for(o, &request->client);
   if (o->value[OPTION_RESUME].given)
     return resume(&p);
   if (!options_have_weak_memory(o) || o->problem[0] != '\0')
-    return driver_drive(driver_open(request, clock_now()));
+    return driver_drive(driver_open(&p.request, clock_now()));
   struct driver *first = run_pass(&p, buffers_first(o), NULL);
   return first == NULL ? NULL : finish_check(&p, first);
 }

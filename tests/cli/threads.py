@@ -314,7 +314,7 @@ def check_stacks_reserve_what_they_are_charged(t):
     """Sixteen stacks of 8 MiB would not fit into this budget."""
     t.file("m.dve", ENDLESS)
     process = t.start("check", "m.dve", "--store", "bitstate:3,1M", "--runs", "1000", "--threads", "16",
-                      "--compiler", "tcc", "--memory", t.room(100))
+                      "--compiler", "tcc", "--memory", t.room(100), "--quiet")
     wait_until(process, lambda: len(os.listdir(f"/proc/{process.pid}/task")) == 16)
     maps = [line.split() for line in Path(f"/proc/{process.pid}/maps").read_text().splitlines()]
     sizes = [int(m[0].split("-")[1], 16) - int(m[0].split("-")[0], 16) for m in maps]

@@ -2,9 +2,18 @@
 #include "driver/job/reporter.h"
 
 #include "base/clock.h"
+#include "base/system/system.h"
 #include "search/symbolic/symbolic.h"
 
 static const double UPDATE_SECONDS = 0.1;
+
+FILE *reporter_log_for(const struct options *o, const struct progress_client *client) {
+  const bool is_for_people = o->messages == stderr && client->progress == NULL &&
+                             !o->is_for_spin && !SYSTEM_IS_BROWSER &&
+                             o->value[OPTION_DIAGNOSTICS].number == OPTIONS_DIAGNOSTICS_TEXT;
+  return is_for_people && client->terminal == NULL && !o->value[OPTION_QUIET].given ? stderr
+                                                                                    : NULL;
+}
 
 static void count_properties(const struct job_tasks *tasks, struct progress_job *all) {
   const struct plan *plan = tasks->plan;
@@ -23,7 +32,7 @@ static void count_properties(const struct job_tasks *tasks, struct progress_job 
 
 void reporter_show(struct reporter *r) {
   const struct plan *plan = r->tasks->plan;
-  if (r->client.terminal == NULL)
+  if (r->line.out == NULL)
     return;
   struct progress_job all = {.memory = budget_limit(plan->loaded->budget),
                              .states = r->costs->totals.states};
@@ -45,8 +54,10 @@ void reporter_update_now(struct reporter *r) {
     r->stop->client_stops = !r->client.progress(r->client.context, &r->shown);
 }
 
+/* A log must not read the work clock at moments that the real one chooses, or two runs would
+ * differ. */
 void reporter_update(struct reporter *r) {
-  if (clock_real() >= r->next_update)
+  if (clock_real() >= r->next_update && !(progress_is_log(&r->line) && clock_counts_work()))
     reporter_update_now(r);
 }
 

@@ -24,6 +24,9 @@ struct reporter {
   double next_update;
 };
 
+/* The stream for plain lines of progress, or NULL. They go with the messages, if those are text
+ * on standard error and the client has no other way to show progress. */
+FILE *reporter_log_for(const struct options *, const struct progress_client *);
 /* Renews the progress line. */
 void reporter_show(struct reporter *);
 /* Does that, and gives the client the figures in `shown`. The client may stop the job. */

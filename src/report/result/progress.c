@@ -21,6 +21,11 @@
 #define PROGRESS_TREND 1.0
 #define PROGRESS_NAME  20 /* bytes of a property's name */
 
+/* Seconds before the first line of a log. The intervals double up to a limit, since build
+ * servers end a job that stays silent. */
+#define PROGRESS_LOG_DELAY 10.0
+#define PROGRESS_LOG_LIMIT 300.0
+
 static void update_trend(struct progress *progress, const struct search_stats *f) {
   const uint64_t before = progress->trend_open;
   const bool is_first = *progress->trend == '\0';
@@ -166,10 +171,10 @@ static bool add_cores(struct line *line, const struct progress_cores *cores) {
 static void compose(struct line *line, const struct progress *p, double now) {
   const struct search_stats *f = &p->stats;
   const bool runs = f->stored > 0 && now - p->reported < PROGRESS_TREND;
+  if (p->deadline == 0 || progress_is_log(p))
+    add(line, "%.0f s", now - p->began);
   if (p->deadline > 0)
     add(line, "%.0f s left", p->deadline > now ? p->deadline - now : 0);
-  else
-    add(line, "%.0f s", now - p->began);
   if (p->job.properties > 1)
     add(line, "%u/%u decided", p->job.decided, p->job.properties);
   if (f->stored > 0)
@@ -200,9 +205,31 @@ static void compose(struct line *line, const struct progress *p, double now) {
     add(line, "%s nodes", number_grouped(p->sets.sets.nodes).at);
 }
 
+/* The first time after `elapsed` seconds at which a log gets a line. */
+static double entry_after(double elapsed) {
+  double due = PROGRESS_LOG_DELAY;
+  while (due <= elapsed)
+    due += due < PROGRESS_LOG_LIMIT ? due : PROGRESS_LOG_LIMIT;
+  return due;
+}
+
+static void write_entry(struct progress *p, double now) {
+  struct line line = {.max_length = PROGRESS_MAX_WIDTH};
+  if (now - p->began < p->next_entry || system_is_pending(p->out))
+    return;
+  compose(&line, p, now);
+  fprintf(p->out, "progress: %s\n", line.text);
+  fflush(p->out);
+  p->next_entry = entry_after(now - p->began);
+}
+
 /* The caller holds the lock. Nothing is drawn into a message that is partly written. */
 static void draw(struct progress *p, double pause) {
   const double now = clock_now();
+  if (progress_is_log(p)) {
+    write_entry(p, now);
+    return;
+  }
   if (now - p->began < PROGRESS_DELAY || now - p->drawn < pause || system_is_pending(p->out))
     return;
   const uint32_t columns = terminal_columns(p->out);
@@ -229,7 +256,7 @@ void progress_show(struct progress *p, struct progress_job job,
 }
 
 void progress_end(struct progress *p) {
-  if (p->out == NULL)
+  if (p->out == NULL || progress_is_log(p))
     return;
   flockfile(p->out);
   fputs(p->shown ? TERMINAL_ERASE : "", p->out);
@@ -252,9 +279,11 @@ static void *renew(void *progress) {
 }
 
 /* A thread that read the work clock would advance it. */
-void progress_open(struct progress *p, FILE *out, double began, double deadline) {
+void progress_open(struct progress *p, FILE *out, bool is_log, double began, double deadline) {
   *p = (struct progress){
       .out = out, .began = began, .deadline = deadline, .trend = "", .closed = THREAD_LATCH};
+  if (out != NULL && is_log) /* a later pass keeps to the times of the first */
+    p->next_entry = entry_after(clock_now() - began);
   p->has_thread = out != NULL && !clock_counts_work() &&
                   thread_start(&p->thread, THREAD_STACK_SMALL, THREAD_NO_SIGNALS, renew, p);
 }

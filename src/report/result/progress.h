@@ -1,8 +1,8 @@
 /* progress.h - the progress line of a verification.
  *
- * It appears on standard error shortly after the start, and only on a terminal. It is erased at
- * the end, so none of it reaches a pipe or a file. Searches report their figures to it, and a
- * thread renews it while none does.
+ * On a terminal it appears shortly after the start, is renewed in place, and is erased at the
+ * end. A log, which is any other stream, gets a plain line at growing intervals. Searches
+ * report their figures to it, and a thread renews it while none does.
  */
 #ifndef CAIRN_REPORT_PROGRESS_H
 #define CAIRN_REPORT_PROGRESS_H
@@ -30,6 +30,7 @@ struct progress {
   FILE *out;              /* NULL: nothing is shown */
   double began, deadline; /* deadline 0: there is none */
   double drawn, reported; /* when the line last changed, and when `stats` did */
+  double next_entry;      /* seconds from `began` to the next line of a log; 0 on a terminal */
   bool shown, has_thread;
   pthread_t thread;
   struct thread_latch closed;
@@ -44,7 +45,10 @@ struct progress {
 };
 
 /* `out` may be NULL. The struct must not move until it is closed. */
-void progress_open(struct progress *, FILE *out, double began, double deadline);
+void progress_open(struct progress *, FILE *out, bool is_log, double began, double deadline);
+static inline bool progress_is_log(const struct progress *p) {
+  return p->next_entry > 0;
+}
 void progress_close(struct progress *);
 /* Records the figures of an explicit search. The name must last until progress_close().
  * Without states, it says what is being prepared, or is NULL. */
@@ -61,6 +65,7 @@ struct progress_client {
   /* Called about ten times per second, and returns false to stop the search; or NULL. */
   bool (*progress)(void *context, const struct search_stats *);
   void *context;
+  FILE *log; /* gets plain lines if there is no terminal; set by the driver */
 };
 
 #endif
