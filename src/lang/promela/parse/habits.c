@@ -78,6 +78,59 @@ void promela_hint_temporal(struct promela_parser *p, const char *word) {
       promela_hint(p, "always is written [], and eventually <>");
 }
 
+static bool may_be_in_message(enum promela_token_kind kind) {
+  return kind == PROMELA_T_NAME || kind == PROMELA_T_NUMBER || kind == PROMELA_T_CHAR ||
+         kind == PROMELA_T_COMMA || kind == PROMELA_T_DOT || kind == PROMELA_T_EVAL ||
+         kind == PROMELA_T_TRUE || kind == PROMELA_T_FALSE ||
+         (kind >= PROMELA_T_PLUS && kind <= PROMELA_T_PERCENT);
+}
+
+/* Consumes the sign of a receive, and its arguments. */
+static void skip_receive(struct promela_parser *p) {
+  promela_advance(p);
+  for (uint32_t depth = 0;; promela_advance(p))
+    if (promela_at(p, PROMELA_T_LPAREN) || promela_at(p, PROMELA_T_LBRACKET))
+      depth++;
+    else if (depth > 0 &&
+             (promela_at(p, PROMELA_T_RPAREN) || promela_at(p, PROMELA_T_RBRACKET)))
+      depth--;
+    else if (!may_be_in_message(p->token.kind))
+      return;
+}
+
+/* The log must end with the receive. */
+static void hint_poll(struct promela_parser *p) {
+  const uint32_t begin = p->log.n - (p->n_consumed - p->receive_begin);
+  const uint32_t rest = p->log.n - (p->n_consumed - p->receive_sign) + 1;
+  const char *head = promela_join(p->arena, p->log.at + begin, rest - begin, false);
+  const char *fields = rest < p->log.n ? promela_logged_text(p, rest) : "…";
+  if (promela_in_claim(p))
+    promela_hint(p, "a receive is no condition; test for the message with the poll %s[%s]",
+                 head, fields);
+  else
+    promela_hint(
+        p,
+        "a receive is no condition; on a buffered channel, poll first and then receive: "
+        "atomic { … && %s[%s] -> %s%s }",
+        head, fields, head, fields);
+}
+
+bool promela_hint_on_question(struct promela_parser *p) {
+  const bool has_receive = p->receive_sign > 0 && p->n_consumed - p->receive_begin <= p->log.n;
+  const bool is_question = promela_at(p, PROMELA_T_RECEIVE);
+  const bool is_at_sign = has_receive && p->receive_sign == p->n_consumed;
+  if (is_at_sign)
+    skip_receive(p);
+  if (is_at_sign ? !promela_at(p, PROMELA_T_COLON)
+                 : has_receive && (promela_at(p, PROMELA_T_AND) || promela_at(p, PROMELA_T_OR)))
+    hint_poll(p);
+  else if (is_question)
+    promela_hint(p, "a choice between two values is written (condition -> a : b)");
+  else
+    return false;
+  return true;
+}
+
 /* Hints for an unexpected '='. */
 static void hint_for_assign(struct promela_parser *p, const char *wanted) {
   const enum promela_token_kind before = p->consumed;
@@ -171,11 +224,9 @@ void promela_hint_for(struct promela_parser *p, const char *wanted) {
   else if (promela_at(p, PROMELA_T_COLON) && p->proctype != NULL &&
            strstr(wanted, "variable") == NULL)
     promela_hint(p, "a choice between two values needs parentheses: (condition -> a : b)");
-  else if (promela_at(p, PROMELA_T_RECEIVE) && strstr(wanted, "after this statement") != NULL)
-    promela_hint(p, "a choice between two values is written (condition -> a : b)");
   else if (promela_at(p, PROMELA_T_NAME) && promela_foreign_hint(spelled) != NULL)
     promela_hint(p, "%s", promela_foreign_hint(spelled));
-  else if (hint_for_c(p, wanted))
+  else if (promela_hint_on_question(p) || hint_for_c(p, wanted))
     return;
   else if (promela_is_keyword(p->token.kind) && strstr(wanted, "name") != NULL)
     promela_hint(p, "'%s' is a reserved word", promela_token_name(p->token.kind));

@@ -120,7 +120,10 @@ struct promela_parser {
       last_in_text; /* like last_span, but widened to a macro call, or an inline's parameter */
   struct span last_place, before_log; /* of the last written token, and of that before `log` */
   enum promela_token_kind consumed;
-  struct promela_tokens log;     /* tokens consumed since the statement began */
+  struct promela_tokens log; /* tokens consumed since the statement began */
+  /* For hints: n_consumed at the start and the end of the last channel that '?' or '??'
+   * followed without a '['. */
+  uint32_t receive_begin, receive_sign;
   struct promela_tokens display; /* scratch space of shown.c */
   bool panic, stopped;
   struct promela_position note; /* position of the last error, for its notes */
@@ -221,6 +224,9 @@ bool promela_stop(struct promela_parser *);
 const char *promela_foreign_hint(const char *word);
 void promela_hint_temporal(struct promela_parser *, const char *word);
 void promela_hint_for(struct promela_parser *, const char *wanted);
+/* After an error at or behind a '?': a hint on a receive within a condition, or on C's `?:`. It
+ * may consume the rest of that receive. Returns whether one was given. */
+bool promela_hint_on_question(struct promela_parser *);
 
 /* Increments `depth`, which the caller decrements later. Returns false after reporting that the
  * nesting is too deep. */

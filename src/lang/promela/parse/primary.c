@@ -215,12 +215,19 @@ static struct promela_expr *parse_name(struct promela_parser *p) {
     promela_error(p, position, "there is no proctype '%s' so far", name->text);
     return NULL;
   }
+  const uint32_t begin = p->n_consumed;
   struct promela_expr *e = promela_parse_lvalue(p, false);
   if (e == NULL)
     return NULL;
   const bool is_receive =
       promela_at(p, PROMELA_T_RECEIVE) || promela_at(p, PROMELA_T_RANDOM_RECEIVE);
-  return is_receive && promela_peek(p)->kind == PROMELA_T_LBRACKET ? parse_poll(p, e) : e;
+  if (is_receive && promela_peek(p)->kind == PROMELA_T_LBRACKET)
+    return parse_poll(p, e);
+  if (is_receive && e->type.base == PROMELA_CHAN) {
+    p->receive_begin = begin;
+    p->receive_sign = p->n_consumed;
+  }
+  return e;
 }
 
 /* Parses `: expr )`, the rest of the conditional expression `(a -> b : expr)`. */

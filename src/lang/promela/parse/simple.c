@@ -357,8 +357,11 @@ static bool parse_expression(struct promela_parser *p, struct promela_stmt *stmt
       return false;
     if (promela_at(p, PROMELA_T_ASSIGN))
       promela_hint(p, "'=' assigns to a variable; to compare, write '=='");
-    else if (promela_at(p, PROMELA_T_RECEIVE))
-      promela_hint(p, "a choice between two values is written (condition -> a : b)");
+    else if (promela_at(p, PROMELA_T_SEND) && (e->kind == PROMELA_AND || e->kind == PROMELA_OR))
+      promela_hint(p, "a send is no condition; test for room, and then send: "
+                      "atomic { … && nfull(c) -> c!… }");
+    else
+      promela_hint_on_question(p);
     return false;
   }
   stmt->kind = PROMELA_EXPR;
