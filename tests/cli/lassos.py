@@ -321,6 +321,24 @@ def check_a_distant_lasso_is_shortened_within_its_neighbourhood(t):
     assert lasso_of(t, "m.dve", "--ltl", "<> z == 50") == (1203, 1201)
 
 
+@large
+def check_a_long_lasso_earns_a_longer_search_from_the_start(t):
+    """The depth-first search leaves 675,751 steps, first with a cycle of 1 and then with one of 587,688."""
+    model = fault_input(t, "long-stem-to-idle-corner.pml")
+    words = ["m.pml", "--claim", "often", "--threads", "1", "--memory", "1G", "--force"]
+    t.file("m.pml", model)
+    assert lasso_of(t, *words) == (16, 15)
+    t.file("m.pml", model.replace("served = 0 }", "served = 0; a = 1 }").replace("[]<>", "<>[]"))
+    assert lasso_of(t, *words)[0] < 40
+
+
+@large
+def check_a_stem_takes_a_shortcut_to_its_late_states(t):
+    """The states that are nearer than the cycle do not fit in the memory."""
+    t.file("m.pml", fault_input(t, "long-stem-to-idle-corner.pml"))
+    assert lasso_of(t, "m.pml", "--claim", "often", "--threads", "1", "--memory", t.room(85))[0] < 40
+
+
 def check_shortening_avoids_other_errors(t):
     t.file("m.pml", fault_input(t, "shortened-lasso-passes-failed-assertion.pml"))
     assert t.check("m.pml", "--property", "acceptance", status=1)["error"]["kind"] == "acceptance-cycle"

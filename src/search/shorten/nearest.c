@@ -112,18 +112,20 @@ static void close_paths(struct nearest *d) {
   release(d, d->order, sizeof *d->order);
 }
 
-bool nearest_stem(const struct around *a, const uint32_t *state, uint32_t n,
+bool nearest_stem(const struct around *a, const uint32_t *state, uint32_t n, uint32_t n_before,
                   struct nearest_lasso *stem, uint32_t *which) {
   struct nearest d;
   bool found = false;
   if (open_paths(&d, a, stem))
-    for (uint32_t i = 0; i < n; i++)
-      if (state[i] != AROUND_NONE && d.node[state[i]].depth < stem->most) {
-        stem->most = d.node[state[i]].depth;
-        stem->n = stem->most;
+    for (uint32_t i = 0; i < n; i++) {
+      const uint64_t rest = i < n_before ? n_before - i : 0;
+      if (state[i] != AROUND_NONE && d.node[state[i]].depth + rest < stem->most) {
+        stem->n = d.node[state[i]].depth;
+        stem->most = stem->n + (uint32_t)rest;
         *which = i;
         found = true;
       }
+    }
   if (found)
     write_path(&d, state[*which]);
   close_paths(&d);

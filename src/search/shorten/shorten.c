@@ -7,7 +7,9 @@
  * The first cycle of a depth-first search is seldom the nearest, so for a lasso the product is
  * first explored from the initial state. A shorter lasso bounds the depth that is worth
  * exploring, so the graph is searched repeatedly while it grows. With several marks or fairness
- * that search is greedy, and the cycle at hand also gets the shortest stem.
+ * that search is greedy, and the cycle at hand also gets the shortest stem. If the exploration
+ * ends before it has a cycle, the stem takes a shortcut to one of its late states: the path of
+ * a depth-first search often comes near the initial state again.
  */
 #include "search/cycles/fairness.h"
 #include "search/error/trail.h"
@@ -32,10 +34,15 @@ enum {
   /* A long trail is useless as it is. It may have this much for each event, up to a limit. */
   EVENT_COST = 3000000,
   MAX_EVENTS = 40,
-  FIRST_SEARCH = 500, /* states expanded before the first search for a lasso, */
-  GROWTH = 8,         /* and the factor from one search to the next */
-  ROUND_PART = 4,     /* of the cost that is left, for a round */
-  GAIN_PART = 10,     /* of the trail, which a round must remove to earn another */
+  /* The exploration from the initial state may have this much for each event of a lasso, up to
+   * this many times the cost of the searches. */
+  LASSO_EVENT_COST = 400000,
+  LASSO_FACTOR = 2,
+  MIN_LASSO_LIMIT = 500000000, /* that limit, after a short search */
+  FIRST_SEARCH = 500,          /* states expanded before the first search for a lasso, */
+  GROWTH = 8,                  /* and the factor from one search to the next */
+  ROUND_PART = 4,              /* of the cost that is left, for a round */
+  GAIN_PART = 10,              /* of the trail, which a round must remove to earn another */
   REPLAY_FACTOR = 2,  /* of the cost of an event that is replayed and looked up on its own */
   POLL_EVENTS = 4096, /* of a replay, between two looks at the clock */
   MAX_ENDS = 4096     /* error states that are compared */
@@ -49,8 +56,8 @@ struct shorten {
   uint64_t n_replayed;          /* events of the trail that have yet to be charged */
   bool plain;                   /* one mark and no fairness: any cycle with the mark will do */
   struct ts_event *event;       /* scratch for another trail */
-  /* Unless `plain`, state[i] is where the cycle's event i is fired, and the first state is
-   * repeated at the end. For a trail without a cycle, these are the error states. */
+  /* For a lasso, state[i] is where event i is fired. For a trail without a cycle, these are the
+   * error states. */
   uint32_t *state;
 };
 
@@ -58,15 +65,24 @@ static uint32_t stem_length(const struct shorten *d) {
   return d->trail->n_events - d->trail->n_cycle;
 }
 
-/* The exploration gets this part of the cost that is left. */
-static bool open_around(struct shorten *d, uint32_t part) {
-  return around_open(&d->around, d->search->worker, d->cost_left / part);
+static bool open_around(struct shorten *d, uint64_t max_cost) {
+  return around_open(&d->around, d->search->worker, max_cost);
 }
 
 uint64_t search_shortening_cost(uint64_t searched, uint32_t n_events) {
   const uint64_t needed =
       MIN_COST + (uint64_t)EVENT_COST * (n_events < MAX_EVENTS ? n_events : MAX_EVENTS);
   return searched / COST_PART > needed ? searched / COST_PART : needed;
+}
+
+/* The cost of the exploration from the initial state. Only a lasso that is too long to read
+ * makes the user wait. */
+static uint64_t lasso_cost(const struct shorten *d) {
+  const uint64_t usual = search_shortening_cost(d->searched, d->trail->n_events) / 2;
+  const uint64_t earned = (uint64_t)LASSO_EVENT_COST * d->trail->n_events;
+  const uint64_t share = LASSO_FACTOR * d->searched;
+  const uint64_t limit = share > MIN_LASSO_LIMIT ? share : MIN_LASSO_LIMIT;
+  return earned <= usual ? usual : earned < limit ? earned : limit;
 }
 
 /* What is left also shrinks with the trail. */
@@ -120,13 +136,12 @@ static bool add_roots(struct shorten *d, enum roots roots) {
   return !walk.has_failed;
 }
 
-/* Notes the graph's numbers of the cycle's states in d->state. False if the replay fails. */
-static bool find_cycle_states(struct shorten *d) {
+/* Notes the graph's numbers of the lasso's states in d->state. False if the replay fails. */
+static bool find_lasso_states(struct shorten *d) {
   struct search_walk walk;
   charge_replay(d);
   for (begin_replay(d, &walk); search_walk_next(&walk);)
-    if (walk.n >= stem_length(d))
-      d->state[walk.n - stem_length(d)] = around_find(&d->around, walk.state, walk.length);
+    d->state[walk.n] = around_find(&d->around, walk.state, walk.length);
   return !walk.has_failed;
 }
 
@@ -143,18 +158,21 @@ static void improve_lasso(struct shorten *d) {
   trail->n_cycle = lasso.n_cycle;
 }
 
-/* Keeps the cycle, rotated to start at the state that is nearest to the initial one, and makes
- * the shortest path there the stem, if that is shorter. */
+/* Keeps the cycle, and takes the best shortcut from the initial state to a state of the lasso.
+ * If that is on the cycle, this is rotated to start there. */
 static void improve_stem(struct shorten *d) {
   struct search_trail *trail = d->trail;
   struct nearest_lasso lasso = {.event = d->event, .most = stem_length(d)};
   const struct ts_event *cycle = trail->event + stem_length(d);
-  const uint32_t n = trail->n_cycle;
+  const uint32_t n = trail->n_cycle, stem = stem_length(d);
   uint32_t which;
-  if (!find_cycle_states(d) || !nearest_stem(&d->around, d->state, n, &lasso, &which))
+  if (!find_lasso_states(d) ||
+      !nearest_stem(&d->around, d->state, trail->n_events, stem, &lasso, &which))
     return;
+  for (; which < stem; which++)
+    lasso.event[lasso.n++] = trail->event[which];
   for (uint32_t i = 0; i < n; i++)
-    lasso.event[lasso.n + i] = cycle[(which + i) % n];
+    lasso.event[lasso.n + i] = cycle[(which - stem + i) % n];
   trail->n_events = lasso.n + n;
   memcpy(trail->event, lasso.event, trail->n_events * sizeof *lasso.event);
 }
@@ -166,7 +184,8 @@ static bool explore_and_improve(struct shorten *d, enum roots roots, const uint6
   bool is_done = false;
   const struct ts_shape *shape = d->search->shape;
   const enum search_fairness fairness = d->search->options->fairness;
-  const bool is_open = open_around(d, roots == INITIAL_STATE ? 2 : ROUND_PART);
+  const bool is_open =
+      open_around(d, roots == INITIAL_STATE ? lasso_cost(d) : d->cost_left / ROUND_PART);
   a->skip = skip;
   if (fairness != SEARCH_UNFAIR && shape->n_marks + fair_processes(shape) <= FAIR_GOALS)
     a->fair = fair_open(a->worker, fairness, worker_tick_overdue);
@@ -176,15 +195,18 @@ static bool explore_and_improve(struct shorten *d, enum roots roots, const uint6
       around_explore(a, most, d->trail->n_events);
       if (d->plain || a->has_goals)
         improve_lasso(d);
-      if (!d->plain)
+      if (!d->plain || (roots == INITIAL_STATE && a->stopped))
         improve_stem(d);
       is_done = around_is_done(a, d->trail->n_events);
-      const uint64_t worth = search_shortening_cost(d->searched, d->trail->n_events) / 2;
+      const uint64_t worth = lasso_cost(d);
       a->max_cost = worth < a->max_cost ? worth : a->max_cost;
     }
   if (a->fair != NULL)
     fair_close(a->fair);
+  const uint64_t for_rounds = roots == INITIAL_STATE ? d->cost_left / 2 : 0;
   close_around(d);
+  d->cost_left = d->cost_left > for_rounds ? d->cost_left : for_rounds;
+  spend(d, 0);
   return is_done;
 }
 
@@ -226,7 +248,7 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
   struct nearest_lasso path = {.event = d->event, .most = trail->n_events - failing};
   struct ts_event last = {0, 0};
   uint32_t n = 0, which;
-  if (open_around(d, ROUND_PART) && add_roots(d, WHOLE_TRAIL) && !a->stopped) {
+  if (open_around(d, d->cost_left / ROUND_PART) && add_roots(d, WHOLE_TRAIL) && !a->stopped) {
     const uint64_t on_trail = a->n;
     a->skip = skip;
     around_explore(a, UINT64_MAX, trail->n_events + 1);
@@ -235,7 +257,7 @@ static void improve_path(struct shorten *d, const uint64_t *skip) {
       if ((i < on_trail || is_candidate(d, i)) && has_error(d, i, &last))
         d->state[n++] = (uint32_t)i;
   }
-  if (n > 0 && nearest_stem(a, d->state, n, &path, &which) &&
+  if (n > 0 && nearest_stem(a, d->state, n, 0, &path, &which) &&
       has_error(d, d->state[which], &last)) {
     path.event[path.n] = last;
     trail->n_events = path.n + failing;
