@@ -105,10 +105,82 @@ def check_it_comes_first_with_any_method(t):
 def check_the_advice_starts_from_it(t):
     out = t.run("check", t.file("m.pml", PLANTED[5][1]), "--max-states", "100000", status=3).stdout
     assert re.search(r"\n +sent +m.pml:3 +\d+ values from 0 to \d+; still growing\n", out), out
-    assert re.search(r"\nadvice +sent has taken at least \d+ values, from 0 to \d+, and is still growing; bound it\n"
-                     r" +\(for a clock or a counter, see docs/guide/modelling.md#time\)\n +or try ", out), out
+    assert re.search(r"\nadvice +sent is still growing; bound it \(see docs/guide/modelling.md#time\)\n +or try ", out), out
     out = t.run("check", t.file("m.pml", PLANTED[3][1]), "--max-states", "100000", status=3).stdout
-    assert re.search(r"\nadvice +down has had at least [\d,]+ different contents; lower its capacity", out), out
+    assert re.search(r"\nadvice +lower the capacity of down, or send fewer different messages\n", out), out
+
+
+def advice_of(t, *words):
+    out = t.run("check", *words, status=3).stdout
+    lines = re.search(r"^advice .*\n(?: {12}.*\n)*", out, re.MULTILINE)[0].splitlines()
+    assert len(lines) <= 6 and max(map(len, lines)) <= 80, lines
+    return " ".join(line[12:] for line in lines)
+
+
+SERVERS = """byte seen[5], total; chan jobs = [2] of { byte };
+inline note(n) { seen[_pid] = n;
+  total = (total + n) %% 3 }
+active [5] proctype server() {
+  byte job;
+  end: do
+  :: %s { jobs?job;
+       note(job);
+       assert(seen[_pid] + total < 9) }
+  od
+}
+active proctype client() { end: do :: jobs!0 :: jobs!1 :: jobs!2 :: jobs!3 od }
+"""
+
+
+@large
+def check_handlers_are_named_before_an_array(t):
+    words = ["m.pml", "--plan", "none", "--max-states", "1500000"]
+    t.file("m.pml", SERVERS % "")
+    assert re.fullmatch(r"in \d+ % of the states a process is midway through a handler or loop at lines 7-9 \(server\); "
+                        r"make it atomic \(this changes the model: it hides races\) or shorten seen, .* or try .*",
+                        advice_of(t, *words)), advice_of(t, *words)
+    t.file("m.pml", SERVERS % "atomic")
+    assert t.check(*words)["verdict"] == "verified"
+    assert "atomic" not in advice_of(t, *words[:-1], "20000")
+
+
+def check_a_process_that_waits_is_not_in_a_handler(t):
+    t.file("m.pml", """byte turn; chan c = [3] of { byte };
+        active [7] proctype P() { end: do :: c?0; c?1; turn == 0; c?2 od }
+        active proctype Q() { end: do :: c!0 :: c!1 :: c!2 :: turn = 1 - turn od }""")
+    assert "atomic" not in advice_of(t, "m.pml", "--plan", "none", "--max-states", "50000")
+
+
+@large
+def check_the_advice_fits_the_screen(t):
+    chain = [f"{t.source}/tests/faults/inputs/chain-with-failover.pml", "-D", "N=5", "-D", "WRITES=4", "-D", "CRASHES=2"]
+    small = ["--memory", t.room(4), "--disk", "0", "--compiler", "tcc"]
+    for words in (["--claim", "none", "--time", "3"], ["--claim", "finishes", "--fairness", "weak", *small],
+                  ["--claim", "none", "--forget", "cache", *small]):
+        advice = advice_of(t, *chain, *words)
+        assert re.search(r"at lines \d+-\d+.* \((node|master)\)", advice) and "changes the model" in advice and " or try " in advice, advice
+
+
+COUNTERS = """int n, copy; chan c = [1] of { int };
+active proctype P() { int i; end: do :: %s od }
+active proctype Q() { end: do :: c?copy; assert(copy != -7 && n != 7000000) od }
+"""
+
+
+def check_a_counter_with_a_visible_bound_is_not_growing(t):
+    def trends(step):
+        answer = t.check(t.file("m.pml", COUNTERS % step), "--plan", "none", "--max-states", "3000", status=3)
+        return {r["name"]: r["trend"] for r in answer["profile"]["rows"] if r["name"] in ("n", "copy")}
+    for step in ["n < 1000000 -> n++; c!n", "n = (n + 1) % 1000000; c!n", "n++; n = n % 1000000; c!n",
+                 "n = (n + 1) & 1048575; c!n", "for (n : 1 .. 1000000) { c!n }", "n + 2 <= 1000000 -> n = n + 2; c!n",
+                 "n++; c!n; if :: n == 1000000 -> n = 0 :: else fi", "if :: n >= 1000000 :: else -> n++; c!n fi",
+                 "n = (n < 1000000 -> n + 1 : 0); c!n", "n > -1000000 -> n = n - 2; c!n"]:
+        assert trends(step) == {"n": "spreading", "copy": "spreading"}, step
+    assert advice_of(t, "m.pml", "--max-states", "3000").startswith("lower the model's bound on n ")
+    for step in ["n >= 0 -> n++; c!n", "n < 1000000 -> n = n - 2; c!n", "n < 5 -> n++ :: n++; c!n", "n < 5 || n > 0 -> n++; c!n",
+                 "n <= copy -> n++; c!n", "n < copy + 2 -> n++; c!n", "n - copy < 2 -> n++; c!n",
+                 "i = n; i++; n = i; i = 0; c!n"]:
+        assert trends(step) == {"n": "growing", "copy": "growing"}, step
 
 
 def check_a_small_search_is_counted_exactly(t):
@@ -166,7 +238,7 @@ def check_a_clock_comes_before_its_copies(t):
         assert [(r["name"], r.get("follows")) for r in answer["profile"]["rows"]] == \
             [("clock", None), ("due", "clock")], step
     out = t.run("check", "m.pml", "--max-states", "2000", status=3).stdout
-    assert "; still growing; follows clock\nadvice      clock has taken" in out, out
+    assert "; still growing; follows clock\nadvice      clock is still growing" in out, out
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@
     figures.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 """
 
+import json
 import itertools
 import re
 import signal
@@ -212,6 +213,32 @@ def check_progress_covers_the_whole_command(t):
     assert re.search(r"safety: [\d,]+ states[^\r]*, sets: \d", shown), shown
 
 
+def logged(t, *words):
+    """The seconds and the rest of each line of progress."""
+    lines = t.run("check", *words, status=3).stderr.splitlines(keepends=True)
+    found = [re.fullmatch(r"progress: (\d+) s, ([ -~]+)\n", line) for line in lines if not line.startswith("note: ")]
+    assert all(found), lines
+    return [(int(m[1]), m[2]) for m in found]
+
+
+@large
+def check_a_log_gets_progress_at_growing_intervals(t):
+    words = [t.file("m.dve", ENDLESS), "--memory", "1G", "--engine"]
+    for engine, says in (("explicit", r"safety: [\d,]+ states"), ("symbolic", r"sets: \S+ states")):
+        model = words if engine == "explicit" else [f"{t.source}/tests/faults/inputs/stirred-registers.pml", *words[1:]]
+        lines = logged(t, *model, engine, "--time", "45")
+        assert [seconds // 10 for seconds, _ in lines] == [1, 2, 4], lines
+        assert all(re.match(r"\d+ s left, .*" + says, text) for _, text in lines), lines
+
+
+@large
+def check_a_log_gets_no_progress_unless_a_person_reads_it(t):
+    words = [t.file("m.dve", ENDLESS), "--memory", "1G", "--engine", "explicit", "--time"]
+    for more in (["9"], ["12", "--quiet"], ["12", "--diagnostics", "json"], ["12", "--diagnostics", "gcc"]):
+        assert logged(t, *words, *more) == [], more
+    assert json.loads(t.run("check", *words, "12", "--json", "-", status=3).stdout)["verdict"] == "inconclusive"
+
+
 def check_progress_names_a_preparation_and_keeps_the_states(t):
     t.file("m.pml", "int x; active [2] proctype P() { do :: x++ od }")
     shown = on_terminal(t, "check", "m.pml", "--plan-after", "200000", "--time", "2", "--engine", "explicit")[2]
@@ -252,7 +279,7 @@ def check_gives_up_by_itself(t):
     assert answer["limit"] == "states were visited too often" and "times on average" in answer["reason"], answer
     assert 20 <= answer["states"]["visited"] / answer["states"]["reached"] < 30, answer["states"]
     said = t.run("check", *words, status=3).stdout
-    assert "--max-visits 0 goes on" in said and "try --reduce edge-lean, a cache a quarter larger" in said, said
+    assert "--max-visits 0 to go on" in said and "try --reduce edge-lean, a cache a quarter larger" in said, said
     assert t.check("--reduce", "edge-lean", "--forget", "cache,size=4000", "m.dve")["verdict"] == "verified"
     visits = answer["states"]["visited"]
     assert t.check("--max-visits", str(2 * visits), *words, status=3)["states"]["visited"] == 2 * visits

@@ -220,7 +220,7 @@ def check_a_want_of_memory_comes_with_advice(t):
         assert all(e["bytes"] == int(e["bytes_per_state"] * found) or abs(e["bytes"] / e["bytes_per_state"] / found - 1) < 0.001
                    for e in estimates.values()), (words, estimates, found)
         advice = done.stdout[done.stdout.index("advice  "):]
-        advice = re.sub(r"P\d\.n has taken at least .*; bound it\n(?: +\(for a clock .*\n)? +or ", "", advice, count=1)
+        advice = re.sub(r"lower the model's bound on P\d\.n .*\n +or ", "", advice, count=1)
         if "--forget" in words:
             assert "the plain command, without --forget" in advice, advice
             advice = advice.replace("without --forget", "")
@@ -238,7 +238,7 @@ def check_a_want_of_memory_comes_with_advice(t):
             t.run("check", "--ltl", "[]<>P0.n<250", "--store", store, *words, "--max-states", "10", "m.dve", status=3)
         assert "automaton" not in said[said.index("advice  "):], said
     said = t.run("check", "--memory", t.room(35), "--max-states", "100", "m.dve", status=3).stdout
-    assert ("; bound it\n            (for a clock or a counter, see docs/guide/modelling.md#time)\n"
+    assert ("lower the model's bound on P0.n (see docs/guide/modelling.md#time)\n"
             "            or try --reduce auto;\n            or a larger --max-states\n") in said, said
 
 

@@ -105,12 +105,16 @@ def check_a_revisit_counts_no_error_again(t):
 
 @large
 def check_a_growing_variable_keeps_the_search_off_the_disk(t):
-    t.file("m.pml", """int n; byte a, b;
-active proctype P() { end: do :: d_step { n < 12000 -> n++ } :: a = (a + 1) % 10 :: b = (b + n) % 10 od }""")
+    """Unless its bound is plain to see."""
+    model = """int n; byte a, b;
+active proctype P() { end: do :: d_step { GUARD -> n++ } :: a = (a + 1) % 10 :: b = (b + n) % 10 od }"""
+    t.file("m.pml", model.replace("GUARD", "n * n < 144000000"))
     words = ["m.pml", "--plan", "none", "--threads", "2", "--compiler", "tcc", "--memory", t.room(6)]
     report = t.run("check", *words, status=3).stdout
     assert "is still growing; bound it" in report and "--disk SIZE" in report and "sorted" not in report, report
     assert t.check(*words, "--disk", "1G")["moves"][-1]["to"] == "sorted"
+    t.file("m.pml", model.replace("GUARD", "n < 12000"))
+    assert t.check(*words)["moves"][-1]["to"] == "sorted"
 
 
 @large

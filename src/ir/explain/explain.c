@@ -9,6 +9,7 @@
 #include "ir/explain/execute.h"
 #include "ir/explain/failing.h"
 #include "ir/explain/growth.h"
+#include "ir/explain/handlers.h"
 #include "ir/explain/sentence.h"
 
 #include "ts/describe/explain.h"
@@ -341,7 +342,8 @@ void ir_explain(const struct ir_model *m, const struct ir_actions *actions,
                                  .reads = reads,
                                  .fault = failing_values,
                                  .event = event,
-                                 .counters = growth_find_counters};
+                                 .counters = growth_find_counters,
+                                 .handlers = handlers_find};
   struct ts_notes *notes = ir_notes(m, shape);
   notes->explain = explain;
   count_checks(m, notes);

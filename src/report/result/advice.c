@@ -7,6 +7,8 @@
 #include "search/rules_traits.h"
 #include "ts/claim.h"
 
+#include <assert.h>
+#include <stdarg.h>
 #include <string.h>
 
 /* A store is advised only if it surely takes at most this part of the memory, and if the time
@@ -43,27 +45,60 @@ static const struct store_kind *smaller_store(const struct outcome *run) {
   return NULL;
 }
 
-/* The advice being printed, and what was printed last. */
+/* The options to try, the most promising first. A long one has lines of its own, which its text
+ * separates; short ones share them. */
+enum { MAX_OPTIONS = 12 };
 struct advice {
-  FILE *out;
-  enum { NOTHING, AFTER_PROFILE, AFTER_LINE, IN_LINE } at;
+  uint32_t n;
+  struct {
+    char text[2 * ADVICE_COLUMNS];
+    bool is_long;
+  } option[MAX_OPTIONS];
 };
 
-/* A long option has a line of its own; short ones share one. */
-static void begin_option(struct advice *a, bool is_long) {
-  fputs(a->at == NOTHING                 ? "advice      try "
-        : a->at == AFTER_PROFILE         ? "            or try "
-        : a->at == AFTER_LINE || is_long ? ";\n            or "
-                                         : ", ",
-        a->out);
-  a->at = is_long ? AFTER_LINE : IN_LINE;
+__attribute__((format(printf, 3, 4))) static void put_option(struct advice *a, bool is_long,
+                                                             const char *format, ...) {
+  assert(a->n < MAX_OPTIONS);
+  va_list list;
+  va_start(list, format);
+  /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it was begun one line above */
+  vsnprintf(a->option[a->n].text, sizeof a->option->text, format, list);
+  va_end(list);
+  a->option[a->n++].is_long = is_long;
 }
 
 static void add_option(struct advice *a, bool applies, const char *text) {
-  if (!applies)
-    return;
-  begin_option(a, false);
-  fputs(text, a->out);
+  if (applies)
+    put_option(a, false, "%s", text);
+}
+
+/* Prints the options that fit in `max_lines`, and returns their lines. `out` may be NULL. */
+static uint32_t print_options(const struct advice *a, bool is_first, uint32_t max_lines,
+                              FILE *out) {
+  uint32_t lines = 0;
+  size_t column = 0;
+  for (uint32_t i = 0; i < a->n; i++) {
+    const char *text = a->option[i].text, *rest = strchr(text, '\n');
+    const size_t n = strcspn(text, "\n");
+    const bool breaks = lines == 0 || a->option[i].is_long || a->option[i - 1].is_long ||
+                        column + strlen(", ;") + n > ADVICE_COLUMNS;
+    const char *before = lines == 0 ? (is_first ? ADVICE_LABEL "try " : ADVICE_INDENT "or try ")
+                         : breaks   ? ";\n" ADVICE_INDENT "or "
+                                    : ", ";
+    const uint32_t more = (breaks ? 1u : 0u) + (rest != NULL ? 1u : 0u);
+    if (lines + more > max_lines)
+      break;
+    column = n + (lines == 0 ? strlen(before) - strlen(ADVICE_INDENT)
+                  : breaks   ? strlen("or ")
+                             : column + strlen(before));
+    lines += more;
+    if (out != NULL)
+      fprintf(out, "%s%.*s%s%s", before, (int)n, text, rest == NULL ? "" : "\n" ADVICE_INDENT,
+              rest == NULL ? "" : rest + 1);
+  }
+  if (out != NULL && lines > 0)
+    fputc('\n', out);
+  return lines;
 }
 
 /* True if the model was searched together with a claim that needs cycle detection. */
@@ -116,23 +151,17 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
                              r->stats.memory.store.bytes > run->memory_limit / MIGRATION_PART;
   const bool has_levels = rules_has_levels(o->order.kind);
   if (could_use_disk(run) && !could_migrate && !(has_levels && o->store.migrates)) {
-    begin_option(a, false);
-    fprintf(a->out, "--store sorted%s%s", has_levels ? "" : " --order bfs",
-            run->plan != NULL ? " --plan auto" : "");
+    put_option(a, false, "--store sorted%s%s", has_levels ? "" : " --order bfs",
+               run->plan != NULL ? " --plan auto" : "");
   } else if (could_migrate || smaller != NULL) {
-    begin_option(a, false);
-    fprintf(a->out, "--store %s%s", could_migrate ? "auto" : smaller->name,
-            run->plan != NULL ? " --plan auto" : "");
+    put_option(a, false, "--store %s%s", could_migrate ? "auto" : smaller->name,
+               run->plan != NULL ? " --plan auto" : "");
   }
   advise_on_disk(run, a);
   add_option(a, r->parallel.ranks > 0, "more hosts");
   add_option(a, true, "more --memory");
-  if (o->engine != NULL && is_cycle_search(run) && o->disk.folder != NULL) {
-    begin_option(a, true);
-    fputs("a smaller instance, or a formula [] p: a search for cycles cannot move its states "
-          "to disk",
-          a->out);
-  }
+  if (o->engine != NULL && is_cycle_search(run) && o->disk.folder != NULL)
+    put_option(a, true, "a formula [] p: a search for cycles cannot use the disk");
 }
 
 /* ---- searches that delete states ---- */
@@ -145,6 +174,10 @@ enum { LARGE_PART = 4 };
 static bool has_reached_size(const struct outcome *run) {
   const uint64_t size = run->search->forget.cache_size, n = run->result->parallel.partitions;
   return size > 0 && run->result->stats.peak.stored >= size / (n > 0 ? n : 1);
+}
+
+static bool forgets(const struct outcome *run) {
+  return run->result->stats.forgetting.is_used && run->result->stats.visited > 0;
 }
 
 /* The peaks of the three parts that grow, together. */
@@ -182,11 +215,10 @@ static void advise_plain_command(const struct outcome *run, struct advice *a) {
   const bool is_growing = profile->n > 0 && profile->row->trend == PROFILE_GROWING;
   if (!run->search->store.may_sort || is_too_deep(run))
     return;
-  begin_option(a, true);
-  fputs("the plain command, without --forget and the other options that choose a method",
-        a->out);
-  if (is_growing && run->search->disk.folder != NULL && run->search->disk.limit == 0)
-    fputs(", but with --disk SIZE", a->out);
+  const bool needs_size =
+      is_growing && run->search->disk.folder != NULL && run->search->disk.limit == 0;
+  put_option(a, true, "the plain command, without --forget or another method%s",
+             needs_size ? ",\nbut with --disk SIZE" : "");
 }
 
 /* Without size=, `auto` has tried both stores. */
@@ -205,9 +237,7 @@ static void advise_other_store(const struct outcome *run, struct advice *a) {
                                                            : "--store tree";
   else
     return;
-  add_option(a, true, option);
-  if (is_resumed)
-    fputs(" in a new search", a->out);
+  put_option(a, false, "%s%s", option, is_resumed ? " in a new search" : "");
 }
 
 /* Pseudo-root states need their parent links to fall back to caching. The other methods keep a
@@ -243,20 +273,18 @@ static void advise_on_revisits(const struct outcome *run, struct advice *a) {
   if (run->search->forget.kind != NULL && run->search->forget.cache_size == 0)
     advise_plain_command(run, a);
   add_option(a, run->reduce == NULL, "--reduce edge-lean");
-  add_option(a, true,
-             "a cache a quarter larger, or --forget cache:share/16+in-degree+random;\n"
-             "            --max-visits 0 goes on as before");
+  add_option(a, true, "a cache a quarter larger");
+  add_option(a, true, "--forget cache:share/16+in-degree+random");
+  put_option(a, true, "--max-visits 0 to go on as before");
 }
 
 /* ---- all searches ---- */
 
 static void advise_on_time(const struct outcome *run, struct advice *a) {
   const bool has_checkpoint = run->search->checkpoint.write != NULL;
-  if (run->plan != NULL && run->plan->favours_sets) {
-    begin_option(a, true);
-    fprintf(a->out, "--engine symbolic, which %s and would get all the time",
-            run->plan->covers_all ? "has found all states" : "was far ahead");
-  }
+  if (run->plan != NULL && run->plan->favours_sets)
+    put_option(a, true, "--engine symbolic, which %s",
+               run->plan->covers_all ? "has found all states" : "was far ahead");
   add_option(a, true, run->checkpoints.written > 0 ? "--resume" : "more --time");
   add_option(a, !has_checkpoint && run->n_answers == 0 && run->n_runs < 2,
              "--checkpoint FILE to go on later");
@@ -266,8 +294,39 @@ static void advise_on_time(const struct outcome *run, struct advice *a) {
              "--order dfs for deep errors");
 }
 
-/* What the profile shows comes first, and then reduction, which often saves orders of
- * magnitude. It needs memory itself and may save none, as may the other engine. */
+/* Reduction comes first, since it often saves orders of magnitude. It needs memory itself and
+ * may save none, as may the other engine. */
+static void choose_options(const struct outcome *run, struct advice *a, bool needs_memory) {
+  const enum search_limit limit = run->result->limit;
+  if (run->result->stats.sets.is_used) {
+    if (limit == SEARCH_TIME && run->search->parallel.ranks == NULL)
+      advise_on_time(run, a);
+    else
+      add_option(a, limit != SEARCH_TOO_WIDE, needs_memory ? "more --memory" : "more --time");
+    add_option(a, !needs_memory, "--engine explicit");
+    return;
+  }
+  if (run->could_reduce && !needs_memory && limit != SEARCH_MAX_DEPTH &&
+      limit != SEARCH_REVISITS)
+    put_option(a, true, "--reduce auto");
+  if (needs_memory && forgets(run))
+    advise_on_forgetting(run, a);
+  if (needs_memory)
+    advise_on_memory(run, a);
+  else if (limit == SEARCH_REVISITS)
+    advise_on_revisits(run, a);
+  else if (limit == SEARCH_TIME)
+    advise_on_time(run, a);
+  add_option(a, limit == SEARCH_TREE && !needs_memory, "a larger size= in --forget");
+  add_option(a, limit == SEARCH_MAX_STATES, "a larger --max-states");
+  add_option(a, limit == SEARCH_MAX_DEPTH, "a larger --max-depth");
+  add_option(a, limit == SEARCH_MAX_VISITS, "a larger --max-visits");
+  add_option(a, limit == SEARCH_CYCLE,
+             "--reduce edge-lean or auto in its place, which lose no error");
+}
+
+/* Changes to the model come first. The lines go to the most useful of them, then to the
+ * options, and then to the other changes. */
 void outcome_print_advice(const struct outcome *run, FILE *out) {
   const enum search_limit limit = run->result->limit;
   const bool sized = run->forget != NULL && has_reached_size(run);
@@ -275,40 +334,13 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
   const bool has_options = limit != SEARCH_NO_LIMIT && limit != SEARCH_INTERRUPTED &&
                            limit != SEARCH_ANSWERED && limit != SEARCH_STEP_LIMIT &&
                            (run->verdict == OUTCOME_INCONCLUSIVE || run->counted_all);
-  const bool forgets = run->result->stats.forgetting.is_used && run->result->stats.visited > 0;
-  if (has_options && needs_memory && forgets)
+  struct advice a = {0};
+  if (has_options && needs_memory && forgets(run))
     print_what_filled_memory(&run->result->stats, out);
-  struct advice a = {out, profile_print_advice(run, out) ? AFTER_PROFILE : NOTHING};
-  if (!has_options)
-    return;
-  if (run->result->stats.sets.is_used) {
-    if (limit == SEARCH_TIME && run->search->parallel.ranks == NULL)
-      advise_on_time(run, &a);
-    else
-      add_option(&a, limit != SEARCH_TOO_WIDE, needs_memory ? "more --memory" : "more --time");
-    add_option(&a, !needs_memory, "--engine explicit");
-    fputc('\n', out);
-    return;
-  }
-  if (run->could_reduce && !needs_memory && limit != SEARCH_MAX_DEPTH &&
-      limit != SEARCH_REVISITS) {
-    begin_option(&a, true);
-    fputs("--reduce auto", out);
-  }
-  if (needs_memory && forgets)
-    advise_on_forgetting(run, &a);
-  if (needs_memory)
-    advise_on_memory(run, &a);
-  else if (limit == SEARCH_REVISITS)
-    advise_on_revisits(run, &a);
-  else if (limit == SEARCH_TIME)
-    advise_on_time(run, &a);
-  add_option(&a, limit == SEARCH_TREE && sized, "a larger size= in --forget");
-  add_option(&a, limit == SEARCH_MAX_STATES, "a larger --max-states");
-  add_option(&a, limit == SEARCH_MAX_DEPTH, "a larger --max-depth");
-  add_option(&a, limit == SEARCH_MAX_VISITS, "a larger --max-visits");
-  add_option(&a, limit == SEARCH_CYCLE,
-             "--reduce edge-lean or auto in its place, which lose no error");
-  if (a.at > AFTER_PROFILE)
-    fputc('\n', out);
+  if (has_options)
+    choose_options(run, &a, needs_memory);
+  const uint32_t first = profile_advise(run, 0, NULL);
+  const uint32_t room = first < ADVICE_LINES ? ADVICE_LINES - first : 1;
+  profile_advise(run, ADVICE_LINES - print_options(&a, first == 0, room, NULL), out);
+  print_options(&a, first == 0, room, out);
 }

@@ -10,11 +10,16 @@
 #include "ts/describe/value.h"
 
 #include "base/bits.h"
+#include "base/system/sort.h"
 #include "base/utf8.h"
 
+#include <stdarg.h>
 #include <string.h>
 
 enum { FIRST_ROWS = 5, FIRST_NAMES = 6, MANY_VALUES = 100, MANY_STATES = 100000 };
+/* For the advice on handlers: the states that make it worth giving, the part of the most
+ * frequent handler's states that another must have, and its lines. */
+enum { MIN_STATES = 10000, MINOR_PART = 8, HANDLER_LINES = 3 };
 
 /* Instances that share a row lose their numbers: P[0]:x becomes P:x, and c[0] becomes c[]. */
 static struct value_name name_of(const struct profile_row *row, const char *first) {
@@ -147,40 +152,156 @@ void profile_print(const struct outcome *run, FILE *out) {
   }
 }
 
-bool profile_print_advice(const struct outcome *run, FILE *out) {
-  const struct profile_table *t = &run->profile.table;
-  const struct profile_row *row = t->row;
-  if (t->n == 0 || !run->profile.is_cut)
-    return false;
-  if (row->kind == PROFILE_PROCESS ||
-      (row->trend < PROFILE_EXHAUSTED && row->values < MANY_VALUES)) {
-    if (t->states >= MANY_STATES)
-      fputs(
-          "advice      no declaration stands out: small ones multiply; use fewer processes or "
-          "smaller constants\n",
-          out);
-    return t->states >= MANY_STATES;
-  }
-  fprintf(out, "advice      %s has %s %s%s ", label_of(row).at,
-          row->kind == PROFILE_VARIABLE ? "taken" : "had",
-          t->samples < t->states ? "at least " : "", values_of(row).at);
-  if (row->kind == PROFILE_CHANNEL) {
-    fprintf(out, "different contents; %s\n",
-            row->high > 1 ? "lower its capacity, or send fewer different messages"
-                          : "send fewer different messages");
-    return true;
-  }
-  fputs(row->kind == PROFILE_ARRAY ? "different contents, with elements " : "values, ", out);
-  print_range(row, out);
-  fputs(row->trend == PROFILE_GROWING     ? ", and is still growing; bound it\n"
-        : row->trend == PROFILE_EXHAUSTED ? ", which fills its type; bound it\n"
-        : row->kind == PROFILE_ARRAY      ? "; shorten it, or reset elements after their use\n"
-                                          : "; narrow it, or reset it after its use\n",
-        out);
-  if (row->trend == PROFILE_GROWING)
-    fputs("            (for a clock or a counter, see docs/guide/modelling.md#time)\n", out);
-  return true;
+/* ---- advice ---- */
+
+#define ON_CLOCKS " (see docs/guide/modelling.md#time)"
+
+/* Sentences, the most useful first. */
+struct remarks {
+  uint32_t n;
+  char text[2][2 * VALUE_NAME + 3 * ADVICE_COLUMNS];
+};
+
+__attribute__((format(printf, 2, 3))) static void remark(struct remarks *r, const char *format,
+                                                         ...) {
+  va_list list;
+  va_start(list, format);
+  /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it was begun one line above */
+  vsnprintf(r->text[r->n++], sizeof *r->text, format, list);
+  va_end(list);
 }
+
+static bool stands_out(const struct profile_row *row) {
+  return row->kind != PROFILE_PROCESS &&
+         (row->trend >= PROFILE_EXHAUSTED || row->is_bounded || row->values >= MANY_VALUES);
+}
+
+/* True if the row has no bound, or alone may explain half of the digits of the number of
+ * states. The contents of an array also multiply with the interleavings, so these come first.
+ */
+static bool dominates(const struct profile_table *t, const struct profile_row *row) {
+  const double values = row->is_bounded && row->kind == PROFILE_VARIABLE
+                            ? (double)(row->high - row->low)
+                            : (double)row->values;
+  return row->trend >= PROFILE_EXHAUSTED ||
+         (row->kind != PROFILE_ARRAY && values * values >= (double)t->states);
+}
+
+static void advise_on_row(struct remarks *r, const struct profile_row *row) {
+  const struct value_name name =
+      label_of(row->is_bounded && row->follows != NULL ? row->follows : row);
+  const char *also = r->n > 0 ? "or " : "";
+  if (row->kind == PROFILE_CHANNEL)
+    remark(r,
+           row->high > 1 ? "%slower the capacity of %s, or send fewer different messages"
+                         : "%ssend fewer different messages on %s",
+           also, name.at);
+  else if (row->trend >= PROFILE_EXHAUSTED)
+    remark(r, "%s %s; bound it%s", name.at,
+           row->trend == PROFILE_GROWING ? "is still growing" : "fills its type",
+           row->trend == PROFILE_GROWING ? ON_CLOCKS : "");
+  else if (row->is_bounded)
+    remark(r, "%slower the model's bound on %s%s", also, name.at, r->n > 0 ? "" : ON_CLOCKS);
+  else if (row->kind == PROFILE_ARRAY)
+    remark(r, "%sshorten %s, or reset its elements after their use", also, name.at);
+  else
+    remark(r, "%snarrow %s, or reset it after its use", also, name.at);
+}
+
+static int compare_handlers(const void *a, const void *b) {
+  const struct midway_handler *x = a, *y = b;
+  const int order = strcmp(x->file, y->file);
+  return order != 0 ? order : (x->first_line > y->first_line) - (x->first_line < y->first_line);
+}
+
+/* Writes the first n handlers in the order of the text, as "12-15, 17-20 (node), 31 (master)".
+ */
+static void list_handlers(const struct outcome *run, uint32_t n, char *text, size_t size) {
+  struct midway_table t = run->profile.table.midway;
+  size_t length = 0;
+  sort_items(t.handler, n, sizeof *t.handler, compare_handlers);
+  for (const struct midway_handler *h = t.handler; h < t.handler + n && length < size; h++) {
+    const bool is_last = h + 1 == t.handler + n || strcmp(h[1].process, h->process) != 0;
+    const bool is_included = strcmp(h->file, run->model) != 0;
+    const char *slash = strrchr(h->file, '/');
+    char last[16] = "", owner[64] = "";
+    if (h->last_line > h->first_line)
+      snprintf(last, sizeof last, "-%u", h->last_line);
+    if (is_last)
+      snprintf(owner, sizeof owner, " (%.24s%s%.24s)", h->process, is_included ? " in " : "",
+               !is_included    ? ""
+               : slash == NULL ? h->file
+                               : slash + 1);
+    else if (h[1].first_line == h->first_line && h[1].last_line == h->last_line)
+      continue;
+    length += (size_t)snprintf(text + length, size - length, "%s%u%s%s", length > 0 ? ", " : "",
+                               h->first_line, last, owner);
+  }
+}
+
+/* Breaks a sentence between words, and returns its lines. `out` may be NULL. */
+static uint32_t print_remark(const char *text, bool is_first, FILE *out) {
+  uint32_t lines = 0;
+  for (; *text != '\0'; lines++) {
+    size_t n = strlen(text);
+    if (n > ADVICE_COLUMNS) {
+      for (n = ADVICE_COLUMNS; n > 0 && text[n] != ' ';)
+        n--;
+      n = n > 0 ? n : strcspn(text, " ");
+    }
+    if (out != NULL)
+      fprintf(out, "%s%.*s\n", is_first && lines == 0 ? ADVICE_LABEL : ADVICE_INDENT, (int)n,
+              text);
+    text += n + strspn(text + n, " ");
+  }
+  return lines;
+}
+
+/* Names the most frequent handlers that fit. */
+static void advise_on_handlers(struct remarks *r, const struct outcome *run) {
+  const struct profile_table *t = &run->profile.table;
+  const struct midway_table *m = &t->midway;
+  char lines[2 * ADVICE_COLUMNS];
+  if (t->states < MIN_STATES || 2 * m->states <= t->states)
+    return;
+  for (uint32_t n = m->n;; n--) {
+    if (m->handler[n - 1].states < m->handler[0].states / MINOR_PART)
+      continue;
+    list_handlers(run, n, lines, sizeof lines);
+    const bool is_one = strchr(lines, ',') == NULL;
+    remark(r,
+           "in %u %% of the states a process is midway through a handler or loop at line%s %s; "
+           "make %s atomic (this changes the model: it hides races)",
+           (unsigned)(100 * m->states / t->states), strpbrk(lines, ",-") == NULL ? "" : "s",
+           lines, is_one ? "it" : "each");
+    if (n == 1 || print_remark(r->text[r->n - 1], false, NULL) <= HANDLER_LINES)
+      return;
+    r->n--;
+  }
+}
+
+uint32_t profile_advise(const struct outcome *run, uint32_t max_lines, FILE *out) {
+  const struct profile_table *t = &run->profile.table;
+  struct remarks r = {0};
+  if (t->n == 0 || !run->profile.is_cut)
+    return 0;
+  const bool row_leads = stands_out(t->row) && dominates(t, t->row);
+  if (row_leads)
+    advise_on_row(&r, t->row);
+  if (t->row->trend < PROFILE_EXHAUSTED) /* without a bound, nothing else helps */
+    advise_on_handlers(&r, run);
+  if (!row_leads && stands_out(t->row))
+    advise_on_row(&r, t->row);
+  if (r.n == 0 && t->states >= MANY_STATES)
+    remark(&r, "no declaration stands out; use fewer processes or smaller constants");
+  uint32_t lines = 0;
+  for (uint32_t i = 0; i < r.n; i++)
+    if (i == 0 || lines + print_remark(r.text[i], false, NULL) <= max_lines)
+      lines += print_remark(r.text[i], i == 0, out);
+  return lines;
+}
+
+/* ---- JSON ---- */
 
 static void write_row(const struct outcome *run, const struct profile_row *row,
                       struct json *json) {

@@ -121,6 +121,15 @@ enum { TS_MAX_GROWING = 64 };
 struct ts_growth {
   uint32_t n, variable[TS_MAX_GROWING]; /* a local is given by its first instance */
   uint32_t counter[TS_MAX_GROWING];     /* an index into `variable`; TS_NONE if unknown */
+  uint64_t bounded;                     /* by that index: the text of the model sets a limit */
+};
+
+/* A *handler* is a part of a loop in which its process need not wait, but others may interrupt
+ * it. Each control location has one of these; the lines are in that of the handler's root. */
+struct ts_handler {
+  uint32_t root; /* the location that stands for the handler around this one, or TS_NONE */
+  uint32_t first_line, last_line;
+  const char *file;
 };
 
 /* The functions that a front end provides in ts_notes.explain. Any of them may be NULL. */
@@ -141,6 +150,10 @@ struct ts_explain {
                 const struct ts_event_prefix *, const struct ts_observer *, struct budget *);
   /* Fills in the counters. False if the budget is exhausted. */
   bool (*counters)(const struct ts_explain *, struct ts_growth *, struct budget *);
+  /* Fills in an entry for each location of a template. False if the model cannot have `atomic`,
+   * or the budget is exhausted. */
+  bool (*handlers)(const struct ts_explain *, const char *type, struct ts_handler *,
+                   struct budget *);
   /* Describes a net's error, given its index; see enum ts_flaw. */
   void (*flaw)(const struct ts_explain *, uint32_t index, char *text, size_t size);
 };

@@ -75,6 +75,7 @@ struct profile {
   struct tally *tally;
   struct profile_row *row, *ranked;
   uint32_t *sketches;
+  struct midway *midway; /* or NULL */
 };
 
 /* ---- rows ---- */
@@ -183,16 +184,19 @@ struct profile *profile_open(const struct ts_shape *shape, struct budget *budget
   p->ranked = p->row + n;
   pthread_mutex_init(&p->lock, NULL);
   list_parts(p);
-  if (open_rows(p, allowed - bytes))
-    return p;
-  profile_close(p);
-  return NULL;
+  if (!open_rows(p, allowed - bytes)) {
+    profile_close(p);
+    return NULL;
+  }
+  p->midway = midway_open(shape, budget, allowed - bytes - p->sketch_bytes);
+  return p;
 }
 
 void profile_close(struct profile *p) {
   if (p == NULL)
     return;
   pthread_mutex_destroy(&p->lock);
+  midway_close(p->midway);
   if (p->sketches != NULL)
     budget_free(p->budget, BUDGET_OTHER, p->sketches, p->sketch_bytes);
   budget_free(p->budget, BUDGET_OTHER, p, p->bytes);
@@ -284,6 +288,7 @@ void profile_add(struct profile *p, const uint8_t *state, uint64_t weight) {
     if (part->variable->exists_max == 0 ||
         ts_slot_exists(p->shape, part->variable->first_slot, state))
       add_part(p, part, state);
+  midway_add(p->midway, state, weight);
   p->samples++;
   p->states += weight;
   for (uint32_t i = 0; i < p->n_rows && p->states >= p->next_snapshot; i++) {
@@ -414,23 +419,37 @@ static enum profile_trend trend_of(const struct profile *p, uint32_t i) {
   return 4 * now.values > 5 * then.values ? PROFILE_SPREADING : PROFILE_STEADY;
 }
 
+static bool is_suspect(const struct profile *p, uint32_t i) {
+  return p->row[i].kind != PROFILE_CHANNEL && !has_only_names(&p->row[i]) &&
+         trend_of(p, i) >= PROFILE_EXHAUSTED;
+}
+
+/* Asks the front end about the first suspect rows, whose numbers go into `row`. Returns how
+ * many it has answered for. */
+static uint32_t explain_growth(const struct profile *p, struct ts_growth *growth,
+                               uint32_t *row) {
+  const struct ts_explain *explain = ts_notes(p->shape)->explain;
+  *growth = (struct ts_growth){0};
+  for (uint32_t i = 0; i < p->n_rows && growth->n < TS_MAX_GROWING; i++)
+    if (is_suspect(p, i)) {
+      row[growth->n] = i;
+      growth->variable[growth->n++] = (uint32_t)(p->row[i].variable - p->shape->variable);
+    }
+  return growth->n > 0 && explain != NULL && explain->counters != NULL &&
+                 explain->counters(explain, growth, p->budget)
+             ? growth->n
+             : 0;
+}
+
 /* Read and write sets cannot tell a counter from a copy that is also tested, so the front end
  * has the last word. The ranked rows must still be in the order of all rows. */
 static void find_copies(struct profile *p) {
-  const struct ts_explain *explain = ts_notes(p->shape)->explain;
-  struct ts_growth growth = {0};
+  struct ts_growth growth;
   uint32_t row[TS_MAX_GROWING];
-  for (uint32_t i = 0; i < p->n_rows && growth.n < TS_MAX_GROWING; i++)
-    if (p->ranked[i].trend >= PROFILE_EXHAUSTED && p->ranked[i].kind != PROFILE_CHANNEL) {
-      row[growth.n] = i;
-      growth.variable[growth.n++] = (uint32_t)(p->row[i].variable - p->shape->variable);
-    }
-  const uint32_t n = growth.n;
-  if (n == 0 || explain == NULL || explain->counters == NULL ||
-      !explain->counters(explain, &growth, p->budget))
-    return;
+  const uint32_t n = explain_growth(p, &growth, row);
   for (uint32_t i = 0; i < n; i++)
     if (growth.counter[i] < n) {
+      p->ranked[row[i]].is_bounded = (growth.bounded >> i & 1) != 0;
       p->ranked[row[i]].is_counter = growth.counter[i] == i;
       p->ranked[row[i]].follows =
           growth.counter[i] == i ? NULL : &p->row[row[growth.counter[i]]];
@@ -477,6 +496,7 @@ struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
     work += row.trend >= PROFILE_EXHAUSTED ? p->shape->n_actions : 0;
     row.is_counter = row.trend >= PROFILE_EXHAUSTED && work < MAX_WORK &&
                      is_counter(p->shape, row.variable->first_slot);
+    row.is_bounded = row.kind == PROFILE_CHANNEL && row.trend == PROFILE_GROWING;
     p->ranked[i] = row;
   }
   find_copies(p);
@@ -484,16 +504,24 @@ struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
     if (p->ranked[i].values > 1)
       p->ranked[n++] = p->ranked[i];
   sort_items(p->ranked, n, sizeof *p->ranked, compare_rows);
-  return (struct profile_table){p->ranked, n, p->samples, p->states};
+  for (uint32_t i = 0; i < n; i++)
+    if (p->ranked[i].is_bounded)
+      p->ranked[i].trend = PROFILE_SPREADING;
+  return (struct profile_table){p->ranked, n, p->samples, p->states, midway_rank(p->midway)};
 }
 
 bool profile_is_growing(struct profile *p, const struct ts *ts) {
+  struct ts_growth growth;
+  uint32_t row[TS_MAX_GROWING];
   bool is_growing = false;
   pthread_mutex_lock(&p->lock);
   settle_doubts(p, ts);
-  for (uint32_t i = 0; i < p->n_rows && !is_growing; i++)
-    is_growing = p->row[i].kind != PROFILE_CHANNEL && trend_of(p, i) == PROFILE_GROWING &&
-                 !has_only_names(&p->row[i]);
+  const uint32_t n = explain_growth(p, &growth, row);
+  for (uint32_t i = 0, k = 0; i < p->n_rows && !is_growing; i++) {
+    const bool is_bounded = k < n && row[k] == i && (growth.bounded >> k & 1) != 0;
+    k += k < n && row[k] == i ? 1 : 0;
+    is_growing = !is_bounded && is_suspect(p, i) && trend_of(p, i) == PROFILE_GROWING;
+  }
   pthread_mutex_unlock(&p->lock);
   return is_growing;
 }

@@ -8,6 +8,7 @@
 #ifndef CAIRN_TS_DESCRIBE_PROFILE_H
 #define CAIRN_TS_DESCRIBE_PROFILE_H
 
+#include "ts/describe/midway.h"
 #include "ts/ts.h"
 
 #include "base/budget.h"
@@ -31,6 +32,7 @@ struct profile_row {
   uint64_t values;
   bool is_estimate; /* of the values in the sample; otherwise they are counted */
   bool is_counter;  /* its new values are computed from its old ones */
+  bool is_bounded;  /* it would count as growing or exhausted, but the model sets a limit */
   const struct profile_row *follows; /* the counter whose values it gets, or NULL */
   int64_t low, high;
   bool has_names;    /* its values are symbolic constants, */
@@ -41,6 +43,7 @@ struct profile_table {
   const struct profile_row *row; /* those with several values, the most suspicious first */
   uint32_t n;
   uint64_t samples, states; /* equal if no state was left out */
+  struct midway_table midway;
 };
 
 struct profile;

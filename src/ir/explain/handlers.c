@@ -1,0 +1,142 @@
+/* handlers.c - divides the loops of a template into handlers. See handlers.h.
+ *
+ * A process *rests* outside loops, at the head of an outermost loop, at a valid end, and where
+ * it may wait for another process. The other locations are *inner* ones. A handler is a set of
+ * inner locations that edges connect, with the statements that enter and leave them. Nothing
+ * here affects a verdict.
+ */
+#include "ir/explain/handlers.h"
+
+#include "ir/explain/control_graph.h"
+#include "ir/explain/execute.h"
+#include "ir/model/atomic.h"
+
+#include "base/cut.h"
+
+#include <string.h>
+
+/* The marks of a location. */
+enum { ON_CYCLE = 1, RESTS = 2, IS_INTERRUPTIBLE = 4 };
+
+static uint64_t first_of(const void *graph, uint64_t location) {
+  return ((const struct control_graph *)graph)->first[location];
+}
+
+static uint64_t to_of(const void *graph, uint64_t arc) {
+  const struct control_graph *g = graph;
+  return g->process->edge[g->edge[arc]].to;
+}
+
+/* An outermost loop is a strongly connected component, and its head is where it is entered. */
+static bool mark_loops(struct control_graph *g) {
+  const struct ir_process *p = g->process;
+  const size_t bytes = p->n_locations * sizeof(uint64_t);
+  uint64_t *part = budget_alloc(g->budget, BUDGET_OTHER, bytes);
+  struct scc_cut cut = {g->budget, p->n_locations, part, 1, g, first_of, to_of};
+  for (uint32_t i = 0; part != NULL && i < p->n_locations; i++)
+    part[i] = 1;
+  const bool fine = part != NULL && cut_into_sccs(&cut, 1);
+  g->mark[p->initial] |= RESTS;
+  for (uint32_t i = 0; fine && i < p->n_edges; i++) {
+    const struct ir_edge *e = ir_original_edge(p, i);
+    g->mark[e->to] |= part[e->from] == part[e->to] ? ON_CYCLE : RESTS;
+    g->mark[e->to] |= atomic_continues(p, e) ? 0 : IS_INTERRUPTIBLE;
+  }
+  budget_free(g->budget, BUDGET_OTHER, part, bytes);
+  return fine;
+}
+
+static bool is_shared(const struct ir_expr *e, const void *unused) {
+  (void)unused;
+  if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
+    return e->variable->owner == NULL && !e->variable->is_const && !e->variable->is_internal;
+  return ir_is_special(e->kind) && e->kind != IR_CHECKED && e->kind != IR_SELF;
+}
+
+/* A send is taken to find room, unless it may need a partner. */
+static bool may_wait(const struct control_graph *g, uint32_t location, bool has_rendezvous) {
+  bool waits = false;
+  for (uint32_t i = g->first[location]; i < g->first[location + 1]; i++) {
+    const struct ir_edge *e = ir_original_edge(g->process, g->edge[i]);
+    if (atomic_is_unguarded(e))
+      return false;
+    waits |= e->operation != NULL ? !e->operation->is_send || has_rendezvous
+                                  : ir_any_subexpr(e->guard, is_shared, NULL);
+  }
+  return waits;
+}
+
+static void mark_waits(struct control_graph *g, const struct ir_model *m) {
+  bool has_rendezvous = false;
+  for (uint32_t i = 0; i < m->n_channels; i++)
+    has_rendezvous |= m->channel[i]->capacity == 0;
+  for (uint32_t i = 0; i < g->process->n_locations; i++)
+    if ((g->process->location[i].flags & IR_VALID_END) ||
+        ((g->mark[i] & IS_INTERRUPTIBLE) && may_wait(g, i, has_rendezvous)))
+      g->mark[i] |= RESTS;
+}
+
+static bool is_inner(const struct control_graph *g, uint32_t location) {
+  return (g->mark[location] & (ON_CYCLE | RESTS)) == ON_CYCLE;
+}
+
+/* The locations of a handler form a tree, whose root stands for it. */
+static uint32_t root_of(struct ts_handler *at, uint32_t location) {
+  while (at[location].root != location)
+    location = at[location].root = at[at[location].root].root;
+  return location;
+}
+
+/* A statement of an inline counts where that is called. */
+static void add_line(struct ts_handler *h, const struct ir_edge *e) {
+  struct ts_position at = ir_position(e->span);
+  for (const struct ts_call *call = e->call; call != NULL; call = call->outer)
+    at = call->position;
+  if (at.file == NULL || (h->file != NULL && strcmp(h->file, at.file) != 0))
+    return;
+  h->first_line = h->file == NULL || at.line < h->first_line ? at.line : h->first_line;
+  h->last_line = at.line > h->last_line ? at.line : h->last_line;
+  h->file = at.file;
+}
+
+static void join_locations(const struct control_graph *g, struct ts_handler *at) {
+  const struct ir_process *p = g->process;
+  for (uint32_t i = 0; i < p->n_locations; i++)
+    at[i] = (struct ts_handler){.root = i};
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *e = ir_original_edge(p, i);
+    if (is_inner(g, e->from) && is_inner(g, e->to)) {
+      const uint32_t root = root_of(at, e->from);
+      at[root_of(at, e->to)].root = root;
+    }
+  }
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *e = ir_original_edge(p, i);
+    if (is_inner(g, e->from) || is_inner(g, e->to))
+      add_line(&at[root_of(at, is_inner(g, e->from) ? e->from : e->to)], e);
+  }
+  for (uint32_t i = 0; i < p->n_locations; i++)
+    at[i].root = root_of(at, i);
+  for (uint32_t i = 0; i < p->n_locations; i++)
+    if (!(g->mark[i] & IS_INTERRUPTIBLE) || at[at[i].root].file == NULL)
+      at[i].root = TS_NONE;
+}
+
+/* Under weak memory, `atomic` would also be a fence. */
+bool handlers_find(const struct ts_explain *x, const char *type, struct ts_handler *at,
+                   struct budget *budget) {
+  const struct ir_model *m = ((const struct explain_model *)x->model)->model;
+  uint32_t i = 0;
+  while (i < m->n_processes && strcmp(m->process[i]->name, type) != 0)
+    i++;
+  if (i == m->n_processes || !m->has_instances || m->weak != NULL)
+    return false;
+  struct control_graph g;
+  const bool fine = control_graph_open(&g, m->process[i], budget) && mark_loops(&g);
+  if (fine) {
+    mark_waits(&g, m);
+    join_locations(&g, at);
+  }
+  control_graph_close(&g);
+  return fine;
+}
