@@ -4,8 +4,8 @@
     figures.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 """
 
-import json
 import itertools
+import json
 import re
 import signal
 import subprocess

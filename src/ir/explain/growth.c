@@ -10,7 +10,7 @@
  */
 #include "ir/explain/growth.h"
 
-#include "ir/explain/control_graph.h"
+#include "ir/explain/edge_index.h"
 #include "ir/explain/execute.h"
 #include "ir/model/channel_family.h"
 
@@ -36,7 +36,7 @@ struct flows {
   uint64_t fed; /* those that get a growing value from elsewhere */
   bool has_changed;
   /* In the second pass: */
-  struct control_graph *graph; /* of the current template; NULL in the first */
+  struct edge_index *graph; /* of the current template; NULL in the first */
   uint32_t stamp, work;
 };
 
@@ -149,7 +149,7 @@ static bool is_unfed(const struct flows *f, const struct step *s) {
 
 /* True if the edge tests the variable, also as an `else`, or resets it. */
 static bool holds_back(struct flows *f, struct step *s, const struct ir_edge *e) {
-  const struct control_graph *g = f->graph;
+  const struct edge_index *g = f->graph;
   const bool is_else = e->guard != NULL && e->guard->kind == IR_ELSE;
   f->work++;
   for (uint32_t i = g->first[e->from]; is_else && i < g->first[e->from + 1]; i++, f->work++)
@@ -173,7 +173,7 @@ static void enqueue(struct flows *f, uint32_t location, uint32_t *n) {
 /* True if each path that repeats the edge holds the step back. One may also begin in a new
  * instance. */
 static bool is_limited(struct flows *f, struct step *s, const struct ir_edge *edge) {
-  const struct control_graph *g = f->graph;
+  const struct edge_index *g = f->graph;
   const struct ir_process *p = g->process;
   uint32_t n = 0;
   if (holds_back(f, s, edge))
@@ -277,14 +277,14 @@ static void follow_all(struct flows *f, struct budget *budget) {
     const struct ir_process *p = f->model->process[i];
     if (f->model->has_instances ? p->n_instances == 0 : p->is_property)
       continue;
-    struct control_graph graph;
-    f->graph = budget != NULL && control_graph_open(&graph, p, budget) ? &graph : NULL;
+    struct edge_index graph;
+    f->graph = budget != NULL && edge_index_open(&graph, p, budget) ? &graph : NULL;
     for (uint32_t k = 0; k < p->n_starts; k++)
       follow_effect(f, NULL, &p->start[k]);
     for (uint32_t k = 0; k < p->n_edges; k++)
       follow_edge(f, &p->edge[k]);
     if (f->graph != NULL)
-      control_graph_close(f->graph);
+      edge_index_close(f->graph);
     f->graph = NULL;
   }
 }

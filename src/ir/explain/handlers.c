@@ -7,7 +7,7 @@
  */
 #include "ir/explain/handlers.h"
 
-#include "ir/explain/control_graph.h"
+#include "ir/explain/edge_index.h"
 #include "ir/explain/execute.h"
 #include "ir/model/atomic.h"
 
@@ -19,16 +19,16 @@
 enum { ON_CYCLE = 1, RESTS = 2, IS_INTERRUPTIBLE = 4 };
 
 static uint64_t first_of(const void *graph, uint64_t location) {
-  return ((const struct control_graph *)graph)->first[location];
+  return ((const struct edge_index *)graph)->first[location];
 }
 
 static uint64_t to_of(const void *graph, uint64_t arc) {
-  const struct control_graph *g = graph;
+  const struct edge_index *g = graph;
   return g->process->edge[g->edge[arc]].to;
 }
 
 /* An outermost loop is a strongly connected component, and its head is where it is entered. */
-static bool mark_loops(struct control_graph *g) {
+static bool mark_loops(struct edge_index *g) {
   const struct ir_process *p = g->process;
   const size_t bytes = p->n_locations * sizeof(uint64_t);
   uint64_t *part = budget_alloc(g->budget, BUDGET_OTHER, bytes);
@@ -54,7 +54,7 @@ static bool is_shared(const struct ir_expr *e, const void *unused) {
 }
 
 /* A send is taken to find room, unless it may need a partner. */
-static bool may_wait(const struct control_graph *g, uint32_t location, bool has_rendezvous) {
+static bool may_wait(const struct edge_index *g, uint32_t location, bool has_rendezvous) {
   bool waits = false;
   for (uint32_t i = g->first[location]; i < g->first[location + 1]; i++) {
     const struct ir_edge *e = ir_original_edge(g->process, g->edge[i]);
@@ -66,7 +66,7 @@ static bool may_wait(const struct control_graph *g, uint32_t location, bool has_
   return waits;
 }
 
-static void mark_waits(struct control_graph *g, const struct ir_model *m) {
+static void mark_waits(struct edge_index *g, const struct ir_model *m) {
   bool has_rendezvous = false;
   for (uint32_t i = 0; i < m->n_channels; i++)
     has_rendezvous |= m->channel[i]->capacity == 0;
@@ -76,7 +76,7 @@ static void mark_waits(struct control_graph *g, const struct ir_model *m) {
       g->mark[i] |= RESTS;
 }
 
-static bool is_inner(const struct control_graph *g, uint32_t location) {
+static bool is_inner(const struct edge_index *g, uint32_t location) {
   return (g->mark[location] & (ON_CYCLE | RESTS)) == ON_CYCLE;
 }
 
@@ -99,7 +99,7 @@ static void add_line(struct ts_handler *h, const struct ir_edge *e) {
   h->file = at.file;
 }
 
-static void join_locations(const struct control_graph *g, struct ts_handler *at) {
+static void join_locations(const struct edge_index *g, struct ts_handler *at) {
   const struct ir_process *p = g->process;
   for (uint32_t i = 0; i < p->n_locations; i++)
     at[i] = (struct ts_handler){.root = i};
@@ -131,12 +131,12 @@ bool handlers_find(const struct ts_explain *x, const char *type, struct ts_handl
     i++;
   if (i == m->n_processes || !m->has_instances || m->weak != NULL)
     return false;
-  struct control_graph g;
-  const bool fine = control_graph_open(&g, m->process[i], budget) && mark_loops(&g);
+  struct edge_index g;
+  const bool fine = edge_index_open(&g, m->process[i], budget) && mark_loops(&g);
   if (fine) {
     mark_waits(&g, m);
     join_locations(&g, at);
   }
-  control_graph_close(&g);
+  edge_index_close(&g);
   return fine;
 }

@@ -103,7 +103,8 @@ static void hint_poll(struct promela_parser *p) {
   const uint32_t begin = p->log.n - (p->n_consumed - p->receive_begin);
   const uint32_t rest = p->log.n - (p->n_consumed - p->receive_sign) + 1;
   const char *head = promela_join(p->arena, p->log.at + begin, rest - begin, false);
-  const char *fields = rest < p->log.n ? promela_logged_text(p, rest) : "…";
+  const char *fields =
+      rest < p->log.n ? promela_join(p->arena, p->log.at + rest, p->log.n - rest, false) : "…";
   if (promela_in_claim(p))
     promela_hint(p, "a receive is no condition; test for the message with the poll %s[%s]",
                  head, fields);

@@ -1,5 +1,5 @@
-/* control_graph.c - see control_graph.h. */
-#include "ir/explain/control_graph.h"
+/* edge_index.c - see edge_index.h. */
+#include "ir/explain/edge_index.h"
 
 #include "base/adjacency.h"
 
@@ -7,9 +7,8 @@ static size_t bytes_of(const struct ir_process *p) {
   return (3 * (size_t)p->n_locations + 2 + p->n_edges) * sizeof(uint32_t);
 }
 
-bool control_graph_open(struct control_graph *g, const struct ir_process *p,
-                        struct budget *budget) {
-  *g = (struct control_graph){
+bool edge_index_open(struct edge_index *g, const struct ir_process *p, struct budget *budget) {
+  *g = (struct edge_index){
       .process = p, .budget = budget, .first = budget_alloc(budget, BUDGET_OTHER, bytes_of(p))};
   if (g->first == NULL)
     return false;
@@ -24,6 +23,6 @@ bool control_graph_open(struct control_graph *g, const struct ir_process *p,
   return true;
 }
 
-void control_graph_close(struct control_graph *g) {
+void edge_index_close(struct edge_index *g) {
   budget_free(g->budget, BUDGET_OTHER, g->first, bytes_of(g->process));
 }
