@@ -34,6 +34,8 @@ uint64_t path_from_parents(struct search *s, uint64_t number, struct ts_event *e
     return n;
   cursor = (struct parents_cursor){0};
   for (uint64_t i = n, id = number; i-- > 0;) {
+    if (id == STORE_NONE) /* the file was damaged since the first pass */
+      return PATH_BROKEN;
     struct parents_step step = parents_get(&s->parents, &cursor, id);
     event[i] = (struct ts_event){TS_NONE, step.nth};
     id = step.parent;
