@@ -22,6 +22,7 @@ VERDICT = re.compile(r"(verified|violated|inconclusive): ")
 
 def copy_models(t):
     source = Path(t.source)
+    (t.folder / "models").symlink_to(source.resolve() / "models")
     for pattern in ("models/*.pml", "models/*.dve", "models/*.pnml", "tests/screens/*.pml",
                     "tests/faults/inputs/chain-*.pml", "tests/faults/inputs/select-starves-*.pml"):
         for model in source.glob(pattern):
@@ -71,7 +72,7 @@ def check_the_manual_shows_a_stored_screen(t):
     stored = (Path(t.source) / "tests" / "screens" / "lease.txt").read_text().splitlines()
     page = (Path(t.source) / "docs" / "guide" / "counterexamples.md").read_text()
     shown = page.partition("```text\n")[2].partition("```")[0].splitlines()
-    assert shown[0] == stored[0] and without_figures(shown[2:]).splitlines() == stored[1:], shown
+    assert stored[0].removeprefix("$ ") in page and without_figures(shown).splitlines() == stored[1:], shown
 
 
 @large
@@ -92,6 +93,19 @@ def check_a_long_cause_gives_way(t):
     tall = screen(t, "m.pml", rows=50)
     assert "  h[7] waits at m.pml:9" in tall and not any("…" in line for line in tall), tall
     assert "h[7] waits at m.pml:9" in "\n".join(on_wide_terminal(t, COLUMNS, "check", "m.pml", "--details", rows=ROWS))
+
+
+def check_a_quick_check_announces_no_violation_early(t):
+    copy_models(t)
+    words = ["check", "chain-polling-master.pml", "-D", "BUG"]
+    assert "note: violated" in t.run(*words, status=1).stderr
+    assert not [line for line in on_wide_terminal(t, COLUMNS, *words) if line.startswith("note: ")]
+
+
+def check_a_long_lasso_gets_a_hint(t):
+    t.file("m.pml", "short n; active proctype p() { do :: n = (n + 1) % LAST od }\nltl { <> (n < 0) }\n")
+    for more, has_hint in [(["-DLAST=2000"], True), (["-DLAST=20"], False), (["-DLAST=2000", "--order", "bfs"], False)]:
+        assert ("hint: --order bfs" in t.run("check", "m.pml", *more, status=1).stdout) == has_hint, more
 
 
 def check_details_leave_the_search_alone(t):

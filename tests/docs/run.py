@@ -76,6 +76,8 @@ def blocks(text):
                 yield number, lines
                 lines, inside = [], None
             else:
+                if inside:
+                    yield number, lines
                 lines, number, inside = [], i + 1, "fence"
         elif inside == "fence":
             lines.append(line)

@@ -6,6 +6,9 @@
 #include "search/symbolic/symbolic.h"
 
 static const double UPDATE_SECONDS = 0.1;
+/* A check that ends sooner shows its violations only in the report, where that has one screen.
+ */
+static const double ANNOUNCE_SECONDS = 2;
 
 FILE *reporter_log_for(const struct options *o, const struct progress_client *client) {
   const bool is_for_people = o->messages == stderr && client->progress == NULL &&
@@ -78,7 +81,8 @@ void reporter_announce(struct reporter *r) {
   if (r->stop->has_failed_fast || plan->tests_guesses || !tasks->has_news)
     return;
   const uint32_t left = tasks_count_open(tasks);
-  if (left == 0)
+  if (left == 0 || (r->client.terminal != NULL && plan->is_automatic &&
+                    clock_now() < r->stop->began + ANNOUNCE_SECONDS))
     return;
   tasks->has_news = false;
   for (uint32_t i = 0; i < plan->n_tasks; i++) {

@@ -142,12 +142,10 @@ static void confirm(struct job *job, uint32_t task) {
   job->tasks.at[task].effort.is_shared = job->tasks.at[task].is_done && !request.is_symbolic;
 }
 
-bool shared_results_confirm(struct job *job) {
-  const bool any = job->tasks.n_witnesses > 0;
+void shared_results_confirm(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks && job->tasks.n_witnesses > 0; i++) {
     if (job->tasks.at[i].witness != NULL && !job->tasks.at[i].is_done)
       confirm(job, i);
     tasks_drop_witness(&job->tasks, i);
   }
-  return any;
 }

@@ -8,7 +8,7 @@
  * that is an error. The attempt must still be the active one. */
 void shared_results_copy(struct job *, const struct attempt *, bool is_decisive);
 /* Turns the witnesses of refuted riders into counterexamples. No nested search may be running.
- * True if there was any. */
-bool shared_results_confirm(struct job *);
+ */
+void shared_results_confirm(struct job *);
 
 #endif

@@ -72,6 +72,7 @@ static void print_counterexample(const struct loaded *l, const struct outcome *o
   fputc('\n', out);
   print_steps(l, outcome, &steps);
   why_print(outcome->why, &steps);
+  outcome_print_lasso_hint(outcome, steps.number_width + 2, out);
   if (outcome->trail_file != NULL) {
     steps_gap(&steps);
     rerun_print_trail(rerun, out);

@@ -38,6 +38,7 @@ static void print_body(const struct screen *s, FILE *out) {
     steps.out = out;
     steps.number_width = 0;
     why_print_cause(s->run->why, &steps);
+    outcome_print_lasso_hint(s->run, 2, out);
   }
   weak_memory_print_plain(s->run, out);
   vacuous_print(s->run, "", s->color, out);

@@ -208,8 +208,8 @@ static bool wants_more_ranks(const struct leader *l) {
 
 static void work_in_pause(struct leader *l) {
   struct scheduler *sched = l->sched;
-  if (shared_results_confirm(sched->job))
-    reporter_announce(sched->reporter);
+  shared_results_confirm(sched->job);
+  reporter_announce(sched->reporter);
   if (l->work >= l->due)
     plan_ahead(l);
   cores_update(sched);

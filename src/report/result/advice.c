@@ -344,3 +344,12 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
   profile_advise(run, ADVICE_LINES - print_options(&a, first == 0, room, NULL), out);
   print_options(&a, first == 0, room, out);
 }
+
+void outcome_print_lasso_hint(const struct outcome *run, int indent, FILE *out) {
+  enum { LONG_LASSO = 1000 }; /* steps */
+  const struct search_error *error = &run->result->error;
+  if ((error->kind == SEARCH_ACCEPTANCE || error->kind == SEARCH_NONPROGRESS) &&
+      error->trail.n_events > LONG_LASSO && run->plan != NULL && !run->plan->is_shortest &&
+      strcmp(run->plan->order, "bfs") != 0)
+    fprintf(out, "%*shint: --order bfs may find a shorter run\n", indent, "");
+}
