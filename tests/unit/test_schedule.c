@@ -69,7 +69,7 @@ STUB(bool plan_allows_nesting(const struct plan *j), true)
 STUB(uint32_t tasks_helped_shares(const struct job_tasks *j, uint32_t task), 0)
 STUB(uint64_t tasks_watch_memory(struct job_tasks *j), 10)
 STUB(bool waiting_needs_leader(const struct job_tasks *j), true)
-STUB(bool shared_results_confirm(struct job *j), false)
+STUB(void shared_results_confirm(struct job *j), )
 STUB(uint64_t sharing_choose(const struct job_tasks *j, uint32_t task, enum plan_stage s), 0)
 STUB(bool restart_wants_threads(const struct job_tasks *j, const struct search_stats *s,
                                 uint64_t w),
