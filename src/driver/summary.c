@@ -125,26 +125,34 @@ static enum usefulness usefulness_of(const struct outcome_claim *c) {
                                            : FAIR_LASSO;
 }
 
+/* Lower is better. An error of the system that a claim's search has met comes after one with a
+ * trail of its own from the search for safety, whose run is not stretched by the claim. */
+static uint32_t order_of(const struct outcome_claim *c, const struct attempt *a) {
+  const bool has_own_trail = a->rerun.loaded != NULL;
+  return 2 * usefulness_of(c) + (c->is_undecided || !has_own_trail ? 1 : 0);
+}
+
 /* The most useful violation, and of equally useful ones the first that was found. The errors
  * that answer queries are no violations, so they have no order. */
 static struct attempt *choose_violation(struct summary *s, const struct job_tasks *tasks) {
   const struct plan *plan = tasks->plan;
   const struct job_task *best = NULL;
-  enum usefulness best_use = UNFAIR_LASSO;
-  uint32_t n_violations = 0;
+  uint32_t best_order = 0, n_violations = 0;
   for (uint32_t i = 0; i < s->n_answers; i++)
     n_violations += s->answer[i].error != SEARCH_NO_ERROR ? 1 : 0;
-  for (uint32_t i = 0, k = 0; i < plan->n_tasks && n_violations > 1 && plan->queries.n == 0;
-       i++) {
+  if (n_violations < 2 || plan->queries.n > 0)
+    return tasks->violation;
+  for (uint32_t i = 0, k = 0; i < plan->n_tasks; i++) {
     const struct job_task *task = &tasks->at[i];
     struct outcome_claim *answer = is_reported(tasks, i) ? &s->answer[k++] : NULL;
     if (answer == NULL || !task->is_done || !attempt_has_error(task->attempt))
       continue;
     answer->excluded_by = excluded_by(plan->loaded, task->attempt);
-    const enum usefulness use = usefulness_of(answer);
-    if (best == NULL || use < best_use || (use == best_use && task->rank < best->rank)) {
+    const uint32_t order = order_of(answer, task->attempt);
+    if (best == NULL || order < best_order ||
+        (order == best_order && task->rank < best->rank)) {
       best = task;
-      best_use = use;
+      best_order = order;
     }
   }
   return best != NULL ? best->attempt : tasks->violation;

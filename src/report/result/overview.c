@@ -135,7 +135,7 @@ static void print_row(const struct table *t, const struct outcome_claim *c) {
     print_proof(t->run, c, t->out);
   else if (c->verdict != OUTCOME_VIOLATED)
     print_open(c, t->out);
-  else if (c->is_shown)
+  else if (c->is_shown || (c->trail_file != NULL && c->trail_file == t->run->trail_file))
     fputs("see above", t->out);
   else
     print_violation(c, (int)t->how.columns - t->title_width - t->word_width, t->out);
