@@ -93,31 +93,40 @@ static int severity(const struct attempt *a) {
                                                   : 0;
 }
 
-/* The weakest fairness that excludes the attempt's lasso. SEARCH_UNFAIR also if that is
- * unknown. */
-static enum search_fairness excluded_by(const struct loaded *l, const struct attempt *a) {
-  volatile enum search_fairness fairness = SEARCH_UNFAIR;
+/* If the attempt has a lasso, describes its cycle in the answer. It may give up. */
+static void analyse_lasso(const struct loaded *l, const struct attempt *a,
+                          struct outcome_claim *answer) {
   jmp_buf out_of_memory;
   if (!attempt_has_trail(a) || a->result.error.kind == SEARCH_UNBOUNDED)
-    return SEARCH_UNFAIR;
+    return;
   if (setjmp(out_of_memory) == 0) {
     struct cycle cycle;
     arena_guard(l->arena, &out_of_memory);
     if (cycle_analyse(a->system.base, &a->result.error.trail, l->budget, l->arena, true,
-                      &cycle))
-      fairness = cycle.excluded_by;
+                      &cycle)) {
+      answer->excluded_by = cycle.excluded_by;
+      answer->ends_in_deadlock = cycle.is_deadlock;
+    }
   }
   arena_guard(l->arena, NULL);
-  return fairness;
 }
 
 /* Violations by how much they tell the reader, the most useful first. */
-enum usefulness { FAILED_STEP, BAD_STATE, FAIR_LASSO, WEAKLY_FAIR_LASSO, UNFAIR_LASSO };
+enum usefulness {
+  FAILED_STEP,
+  BAD_STATE,
+  FAIR_LASSO,
+  UNREACHABLE_GOAL,
+  WEAKLY_FAIR_LASSO,
+  UNFAIR_LASSO
+};
 
 static enum usefulness usefulness_of(const struct outcome_claim *c) {
   if (c->error == SEARCH_ASSERTION || c->error == SEARCH_MODEL_ERROR ||
       c->error == SEARCH_EXCLUSIVE)
     return FAILED_STEP;
+  if (c->error == SEARCH_NO_ERROR)
+    return UNREACHABLE_GOAL;
   if (c->error != SEARCH_ACCEPTANCE && c->error != SEARCH_NONPROGRESS)
     return BAD_STATE;
   return c->excluded_by == SEARCH_WEAK     ? UNFAIR_LASSO
@@ -139,15 +148,16 @@ static struct attempt *choose_violation(struct summary *s, const struct job_task
   const struct job_task *best = NULL;
   uint32_t best_order = 0, n_violations = 0;
   for (uint32_t i = 0; i < s->n_answers; i++)
-    n_violations += s->answer[i].error != SEARCH_NO_ERROR ? 1 : 0;
+    n_violations +=
+        s->answer[i].verdict == OUTCOME_VIOLATED || s->answer[i].is_undecided ? 1 : 0;
   if (n_violations < 2 || plan->queries.n > 0)
     return tasks->violation;
   for (uint32_t i = 0, k = 0; i < plan->n_tasks; i++) {
     const struct job_task *task = &tasks->at[i];
     struct outcome_claim *answer = is_reported(tasks, i) ? &s->answer[k++] : NULL;
-    if (answer == NULL || !task->is_done || !attempt_has_error(task->attempt))
+    if (answer == NULL || !task->is_done || task->attempt->outcome.verdict != OUTCOME_VIOLATED)
       continue;
-    answer->excluded_by = excluded_by(plan->loaded, task->attempt);
+    analyse_lasso(plan->loaded, task->attempt, answer);
     const uint32_t order = order_of(answer, task->attempt);
     if (best == NULL || order < best_order ||
         (order == best_order && task->rank < best->rank)) {

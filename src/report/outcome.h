@@ -70,11 +70,13 @@ struct outcome_claim {
   enum outcome_verdict verdict;
   enum search_guarantee guarantee;
   enum search_fairness fairness; /* that its search assumed */
-  /* The weakest fairness that excludes its lasso; analysed only among several violations. */
+  /* Of its lasso, as in struct cycle. These two are known only among several violations. */
   enum search_fairness excluded_by;
+  bool ends_in_deadlock;
   enum search_error_kind error;
   enum search_limit limit; /* that has left it undecided */
   bool ends_are_errors;    /* as in struct outcome */
+  bool cannot_evaluate;    /* it is undecided for a model error in its own propositions */
   bool is_shown;           /* its result is that of the whole outcome */
   bool is_complete;        /* its search was complete and exact, and found no error */
   bool is_undecided;       /* the search ended at an error of the system, not of the claim */
@@ -340,9 +342,11 @@ void outcome_print_lasso_hint(const struct outcome *, int indent, FILE *);
 /* The properties that were checked, and those that were not, with the options that check
  * them. */
 void outcome_print_checked(const struct outcome *, FILE *);
-/* Parts of those lines: what safety comprises, and the line of what was not checked. */
+/* Parts of those lines: what safety comprises, and the line of what was not checked. That can
+ * omit the claims that were to be searched for, and so have a row in the table. */
 void outcome_print_safety(const struct outcome *, FILE *);
-void outcome_print_not_checked(const struct outcome *, const char *label, FILE *);
+void outcome_print_not_checked(const struct outcome *, const char *label, bool omits_planned,
+                               FILE *);
 /* Prints the unreached statements, if they are known. True if it printed any. */
 enum outcome_unreached { OUTCOME_FEW_UNREACHED, OUTCOME_MANY_UNREACHED, OUTCOME_ALL_UNREACHED };
 bool outcome_print_unreached(const struct outcome *, enum outcome_unreached, FILE *);

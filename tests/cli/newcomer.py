@@ -49,7 +49,7 @@ def check_own_philosophers(t):
     t.file("dinner.pml", PHILOSOPHERS)
     shown = t.run("check", "dinner.pml", status=1).stdout
     assert ("philosopher[0] waits at dinner.pml:11 (hungry): fork[1] is true\n"
-            "        likewise philosopher[1] and philosopher[2]\n") in shown, shown
+            "        likewise philosopher[1] and philosopher[2], with other values\n") in shown, shown
     assert shown.splitlines()[0] == shown.splitlines()[-1] == "violated: invalid end state after 3 steps (deadlock)", shown
     command = next(line for line in shown.splitlines() if " trail " in line)
     again = subprocess.run(command, shell=True, cwd=t.folder, env=t.environment, capture_output=True, text=True)

@@ -141,6 +141,41 @@ def check_the_most_useful_violation_leads(t):
         assert t.run(*shlex.split(command)[1:]).stdout.splitlines()[0] == lines[0]
 
 
+def check_an_unreachable_goal_comes_before_an_unfair_lasso(t):
+    t.file("m.pml", LEADERS)
+    words = ["m.pml", "-DSTOP=false", "-DLAST=skip", "-DBOUND=99", "--claim", "unfair", "--reachable", "n == 31"]
+    assert t.run("check", *words, status=1).stdout.startswith("violated: 'n == 31' holds in none")
+
+
+def check_each_property_has_one_line(t):
+    copy_models(t)
+    t.file("index.pml", "byte a[3], i; active proctype p() { do :: i = (i + 1) % 4 od }\nltl f { [] (a[i] == 0) }\n")
+    for words, row in [(["commit.pml", "-DN=3", "--store", "bitstate"], "no error, but states may have been missed"),
+                       (["commit.pml", "-DN=2", "--memory-model", "tso"], "ltl terminates "),
+                       (["index.pml"], "undecided  it cannot be evaluated"),
+                       (["index.pml", "--claim", "f"], "undecided  it cannot be evaluated"),
+                       (["philosophers.pnml", "--property", "live"], "live"),
+                       (["lock.pml", "-DFIXED", "--ltl", "[] (inside == 7 -> busy)", "--fail-vacuous"], "--fail-vacuous"),
+                       (["commit.pml", "-DDEAF", "-DN=4", "--fail-fast"], "not searched")]:
+        lines = screen(t, *words)
+        table = lines[lines.index("") + 1:next(i for i, line in enumerate(lines) if line.startswith("statistics"))]
+        rows = [line for line in table if not line.startswith("not checked")]
+        assert any(row in line for line in rows) and "--claim" not in "".join(rows), (words, lines)
+        assert not any(line.startswith(" ") for line in rows), (words, lines)
+        assert "index.pml" not in words or not any(re.match("safety +violated", line) for line in rows), lines
+
+
+def check_an_instance_with_an_odd_value_is_not_folded(t):
+    t.file("m.pml", "byte epoch[5] = 1; active [5] proctype node() { byte e = (_pid == 3 -> 7 : 1); epoch[_pid] > e }\n")
+    shown = t.run("check", "m.pml", status=1).stdout
+    assert "likewise node[1], node[2] and node[4]" in shown and "epoch[3] is 1, e is 7\n" in shown, shown
+
+
+def check_the_writer_before_the_last_is_named(t):
+    copy_models(t)
+    assert "before that, user[1] changed it in step 6" in t.run("check", "lock.pml", status=1).stdout
+
+
 def check_the_first_violation_found_keeps_the_plain_file_name(t):
     copy_models(t)
     answer = t.check("chain-polling-master.pml", "-D", "BUG", status=1)
@@ -172,6 +207,12 @@ def check_sentences_about_conditions(t):
         assert f"p[0] waits at m.pml:2: {sentence}\n" in t.run("check", "m.pml", status=1).stdout, guard
 
 
+def check_an_unexpected_message_comes_first(t):
+    t.file("m.pml", "chan c = [1] of { bit }; active proctype a() { do :: empty(c) && full(c) od }\n"
+                    "active proctype b() { c!0; c!1 } active proctype z() { do :: c?1 od }\n")
+    assert re.findall(r"(\w)\[\d\] waits at", t.run("check", "m.pml", status=1).stdout) == ["z", "b", "a"]
+
+
 def check_a_select_is_one_step(t):
     for declared, around in [("active proctype p() { byte v;", "%s"), ("byte v; active proctype p() {", "%s"),
                              ("active proctype p() { byte v;", "atomic { skip; %s; skip }")]:
@@ -180,7 +221,8 @@ def check_a_select_is_one_step(t):
         for more in [], ["--chart"]:
             shown = t.run("trail", "m.pml", "m.trail", *more).stdout
             assert "v++" not in shown and "left out" not in shown and "< LAST" not in shown, shown
-            assert more or "select(v : 2 .. LAST): v = 37\n" in shown and "by p[0]: select(v" in shown, shown
+            assert ("select: v = 37\n" if more else "select(v : 2 .. LAST): v = 37\n") in shown, shown
+            assert more or "by p[0]: select(v" in shown, shown
         assert t.run("trail", "m.pml", "m.trail", "--full").stdout.count("v++") == 35
 
 
@@ -189,12 +231,13 @@ def check_a_value_on_the_way_is_shown_if_another_process_sees_it(t):
                     "active proctype q() { end: atomic { v == 3 -> assert(done) } }\n")
     shown = t.run("check", "m.pml", status=1).stdout
     assert re.findall(r"v: \d -> \d", shown) == ["v: 2 -> 3"], shown
+    assert "select(v : 1 .. last): not yet chosen" in shown and "v++" not in shown, shown
 
 
 def check_a_fair_lasso_names_the_value_that_is_never_chosen(t):
-    for wanted in range(4):
-        for around in "%s", "atomic { %s }":
-            t.file("m.pml", f"#define N 4\nbool hit; active proctype p() {{ byte v; do :: "
+    for n, wanted, forms in [*((4, v, ["%s", "atomic { %s }"]) for v in range(4)), (200, 170, ["%s"])]:
+        for around in forms:
+            t.file("m.pml", f"#define N {n}\nbool hit; active proctype p() {{ byte v; do :: "
                             f"{around % 'select(v : 0 .. N - 1)'}; hit = (v == {wanted}) od }}\nltl {{ <> hit }}\n")
             untaken = t.check("m.pml", "--fairness", "strong", status=1)["cycle"]["untaken"]
             assert [o["statement"] for o in untaken] == [f"select(v : 0 .. N - 1): v = {wanted}"], untaken

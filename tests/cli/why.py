@@ -75,7 +75,7 @@ def check_text_and_trail_say_the_same(t):
     shown = t.run("check", "m.pml", status=1).stdout
     block = shown[shown.index("nobody can move"):shown.index("written to")].rstrip()
     assert ("phil[0] waits at m.pml:13 (hungry): fork[right] == 0 is false: fork[1] is 1, right is 1\n"
-            "        likewise phil[1] and phil[2]\n") in block, block
+            "        likewise phil[1] and phil[2], with other values\n") in block, block
     assert "sender[3] waits at m.pml:18 for c!req,2: c is full\n" in block, block
     assert block.endswith("receiver[4] waits at a valid end"), block
     unfolded = t.run("trail", "m.pml", "m.trail", "--details").stdout

@@ -190,6 +190,15 @@ struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_
                                 .is_implied = task->is_implied};
 }
 
+/* The last action of a product raises the model errors of the claim's propositions. */
+static bool is_error_of_claim(const struct ts_shape *product,
+                              const struct search_error *error) {
+  const struct search_trail *trail = &error->trail;
+  return error->kind == SEARCH_MODEL_ERROR && trail->initial != TS_NONE &&
+         trail->n_events > 0 && error->in_last_event &&
+         trail->event[trail->n_events - 1].action == product->n_actions - 1;
+}
+
 static const char *text_of(struct arena *arena, const struct outcome *outcome,
                            void (*print)(const struct outcome *, FILE *)) {
   char *text = NULL;
@@ -219,6 +228,7 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
       .is_complete = outcome_gate(outcome) == SEARCH_VERIFIED,
       .verdict = undecided ? OUTCOME_INCONCLUSIVE : outcome->verdict,
       .is_undecided = undecided,
+      .cannot_evaluate = undecided && is_error_of_claim(outcome->shape, &r->error),
       .ends_are_errors = outcome->ends_are_errors,
       .is_bounded = outcome->is_bounded,
       .guess_option = outcome->guess_option,

@@ -140,7 +140,8 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   if (is_decisive && a->outcome.verdict == OUTCOME_VIOLATED &&
       job->plan->o->value[OPTION_FAIL_FAST].given)
     stop_fail_fast(&job->stop);
-  if (job->tasks.violation != NULL && !attempt_has_error(a)) /* it will not be shown */
+  if (job->tasks.violation != NULL &&
+      a->outcome.verdict != OUTCOME_VIOLATED) /* it will not be shown */
     search_result_trim(&a->result);
   reporter_show(&job->reporter);
 }

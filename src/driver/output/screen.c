@@ -49,17 +49,19 @@ static void print_body(const struct screen *s, FILE *out) {
   outcome_print_unreached(s->run, OUTCOME_FEW_UNREACHED, out);
 }
 
-/* A command that repeats the search would replace the checkpoint, or miss the piped model. */
+/* A command that repeats the search would replace a checkpoint, or miss a piped model. A
+ * question about weak memory has its own commands. */
 static void print_foot(const struct screen *s, FILE *out) {
   const struct outcome *run = s->run;
   const struct rerun *r = s->rerun;
   const bool has_trail = s->steps != NULL && run->trail_file != NULL;
-  const bool repeats = !has_trail && r->from_write == NULL && !r->model_is_piped;
+  const bool repeats = !has_trail && run->checkpoints.written == 0 && r->from_resume == NULL &&
+                       !r->model_is_piped && !weak_memory_has_question(run);
   fputc('\n', out);
   outcome_print_overview(run, (struct outcome_overview){s->columns, s->color, !repeats}, out);
   outcome_print_witnesses(run, "", out);
   if (has_trail)
-    fprintf(out, "this shows the run again%s:\n%s\n",
+    fprintf(out, "this shows the run above again%s:\n%s\n",
             r->model_is_piped ? ", with the model on standard input" : "", r->trail_command);
   if (repeats)
     fprintf(out, "this shows more:\n%s--details\n", r->check_command);

@@ -95,6 +95,13 @@ const char *channel_why_no_message(struct arena *arena, const struct evaluation 
                       message_text(arena, e, c, 0), matched_values(arena, e, o));
 }
 
+bool channel_has_mismatch(const struct evaluation *e, const struct ir_edge *edge) {
+  const struct ir_operation *o = edge->operation;
+  const struct ts_channel *c =
+      o == NULL || o->is_send ? NULL : buffered(e, evaluate_channel(e, o->channel));
+  return c != NULL && !o->random && count(e, c) > 0 && evaluate_message(e, o) == TS_NONE;
+}
+
 /* What a buffered receive waits for. `o` is NULL for DVE, whose receives match no values. */
 static struct wait receive(struct arena *arena, const struct evaluation *e,
                            const struct ts_channel *c, const struct ir_operation *o) {

@@ -15,6 +15,9 @@ struct wait {
 struct wait channel_wait(struct arena *, const struct evaluation *, const struct ir_edge *,
                          struct wait preempted);
 
+/* True for a receive that needs the first message of a buffer, which does not match. */
+bool channel_has_mismatch(const struct evaluation *, const struct ir_edge *);
+
 /* "c is empty", "c is full" or "c holds 1 of 4 messages". NULL for TS_NONE and for a rendezvous
  * channel. */
 const char *channel_fill(struct arena *, const struct evaluation *, uint32_t channel);

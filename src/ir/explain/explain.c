@@ -128,6 +128,8 @@ static void add_edge(struct waiting *w, const struct ir_edge *edge) {
                                      .reason = wait.reason,
                                      .sentence = wait.sentence,
                                      .is_guard = is_guard,
+                                     .is_mismatch =
+                                         !is_guard && channel_has_mismatch(&w->e, edge),
                                      .position = ir_position(edge->span),
                                      .call = edge->call};
   if (is_listed(w, &blocked))

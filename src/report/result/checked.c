@@ -45,11 +45,12 @@ static void add_count(struct list *list, uint32_t n, const char *what) {
   fprintf(list->out, "%s %s%s", number_grouped(n).at, what, number_plural(n));
 }
 
-/* Whether a search was made for the claim. */
-static bool was_searched(const struct outcome *run, const struct claim *claim) {
+/* Whether a search was made for the claim or, with `or_planned`, was to be made. */
+static bool was_searched(const struct outcome *run, const struct claim *claim,
+                         bool or_planned) {
   for (uint32_t i = 0; i < run->n_claims; i++)
     if (run->claim[i].name != NULL && strcmp(run->claim[i].name, claim->name) == 0)
-      return !run->claim[i].is_unsearched;
+      return or_planned || !run->claim[i].is_unsearched;
   return false;
 }
 
@@ -183,11 +184,11 @@ static void add_claim(struct list *list, const char *what, const char *name, uin
 }
 
 /* Adds the model's claims that were not checked. */
-static void add_claims(const struct outcome *run, struct list *list) {
+static void add_claims(const struct outcome *run, bool omits_planned, struct list *list) {
   uint32_t named = 0;
   for (uint32_t i = 0; i < run->system->n_claims; i++) {
     const struct claim *claim = &run->system->claim[i];
-    if (!claim_is_label(claim) && !was_searched(run, claim))
+    if (!claim_is_label(claim) && !was_searched(run, claim, omits_planned))
       add_claim(list, claim->description, claim->name, &named);
   }
   for (uint32_t i = 0; i < ts_notes(run->system)->n_unselected; i++)
@@ -206,8 +207,8 @@ static void add_labels(const struct outcome *run, struct list *list) {
   bool accepts = false, progresses = false;
   for (uint32_t i = 0; i < run->system->n_claims; i++) {
     const struct claim *claim = &run->system->claim[i];
-    accepts |= claim->kind == CLAIM_ACCEPTANCE && was_searched(run, claim);
-    progresses |= claim->kind == CLAIM_PROGRESS && was_searched(run, claim);
+    accepts |= claim->kind == CLAIM_ACCEPTANCE && was_searched(run, claim, false);
+    progresses |= claim->kind == CLAIM_PROGRESS && was_searched(run, claim, false);
   }
   if (ts_notes(run->system)->has_accepting && !accepts)
     add_item(list, "labels 'accept' (--property acceptance)");
@@ -217,7 +218,8 @@ static void add_labels(const struct outcome *run, struct list *list) {
 
 /* system->unchecked lists properties that the model states but
  * that no search checks. */
-void outcome_print_not_checked(const struct outcome *run, const char *label, FILE *out) {
+void outcome_print_not_checked(const struct outcome *run, const char *label, bool omits_planned,
+                               FILE *out) {
   const uint64_t deadlocks = run->result->stats.deadlocks;
   struct list list = {out, label, 0};
   if (!is_covered(run) && !ended_early(run)) {
@@ -237,7 +239,7 @@ void outcome_print_not_checked(const struct outcome *run, const char *label, FIL
   }
   if (outcome_skips_deadlocks(run))
     add_item(&list, "deadlocks (--property safety)");
-  add_claims(run, &list);
+  add_claims(run, omits_planned, &list);
   add_labels(run, &list);
   for (uint32_t i = 0; i < run->system->n_unchecked; i++)
     add_item(&list, run->system->unchecked[i].text);
@@ -255,7 +257,7 @@ void outcome_print_checked(const struct outcome *run, FILE *out) {
   if (run->result == NULL || run->system == NULL || run->n_answers > 0)
     return;
   print_checked(run, out);
-  outcome_print_not_checked(run, "not checked ", out);
+  outcome_print_not_checked(run, "not checked ", false, out);
 }
 
 void outcome_note_deadlocks(const struct outcome *run, const char *prefix, FILE *out) {

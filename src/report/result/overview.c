@@ -14,6 +14,8 @@
 
 /* In columns. The lines below the properties are aligned only with titles up to MAX_LABEL. */
 enum { MAX_TITLE = 34, MAX_LABEL = 20, TITLE_BYTES = 4 * MAX_TITLE + 8 };
+/* What follows a verdict is cut to the line, but keeps at least MIN_DETAIL columns. */
+enum { MIN_DETAIL = 28, DETAIL_BYTES = 1000 };
 static const char not_checked[] = "not checked";
 
 struct table {
@@ -36,8 +38,10 @@ static const char *skip(const char *text, int n) {
 }
 
 /* Formulas often begin alike, so a long title loses its middle. */
-static struct title title_of(const struct outcome_claim *c) {
-  const char *text = c->name == NULL ? OUTCOME_SAFETY_TITLE : c->description;
+static struct title title_of(const struct outcome *run, const struct outcome_claim *c) {
+  const char *text = c->name != NULL           ? c->description
+                     : run->components != NULL ? run->components
+                                               : OUTCOME_SAFETY_TITLE;
   const int width = utf8_width(text);
   struct title title;
   if (width <= MAX_TITLE)
@@ -72,16 +76,17 @@ static void print_proof(const struct outcome *run, const struct outcome_claim *c
             number_plural(c->length));
     return;
   }
+  if (run->verdict != OUTCOME_VERIFIED && c->caveats != NULL &&
+      (*c->caveats != '\0' || *audit_summary_caveat(&run->audit) != '\0'))
+    fputs("with caveats (see --details): ", out);
+  if (is_vacuous(run, c))
+    fputs(run->vacuity.fails ? "vacuously, so --fail-vacuous fails: " : "vacuously: ", out);
   if (c->name == NULL)
     outcome_print_safety(run, out);
   else
     fputs("in every run", out);
   if (fairness != NULL)
     fprintf(out, " under %s fairness", fairness);
-  if (is_vacuous(run, c))
-    fputs(", but vacuously", out);
-  if (run->verdict != OUTCOME_VERIFIED && c->caveats != NULL)
-    fprintf(out, "%s%s", audit_summary_caveat(&run->audit), c->caveats);
 }
 
 /* The trail's name is left out if it does not fit into `room` columns. */
@@ -90,8 +95,10 @@ static void print_violation(const struct outcome_claim *c, int room, FILE *out) 
   if (c->error == SEARCH_NO_ERROR)
     snprintf(text, sizeof text, "it holds in no state");
   else if (c->excluded_by != SEARCH_UNFAIR)
-    snprintf(text, sizeof text, "by %s unfair run",
-             c->excluded_by == SEARCH_WEAK ? "an" : "a strongly");
+    snprintf(text, sizeof text, "by an unfair run (try --fairness %s)",
+             cycle_fairness_name(c->excluded_by));
+  else if (c->ends_in_deadlock)
+    snprintf(text, sizeof text, "by a deadlock");
   else if (c->n_cycle > 0)
     snprintf(text, sizeof text, "by an infinite run");
   else
@@ -110,36 +117,64 @@ static void print_violation(const struct outcome_claim *c, int room, FILE *out) 
 }
 
 static void print_open(const struct outcome_claim *c, FILE *out) {
-  if (c->is_undecided)
-    fputs("its search ended at an error of safety", out);
+  if (c->cannot_evaluate)
+    fputs(c->is_shown ? "it cannot be evaluated: see above" : "it cannot be evaluated", out);
+  else if (c->is_undecided)
+    fprintf(out, "until the %s is fixed",
+            c->error == SEARCH_ASSERTION ? "failed assertion" : "error of the model");
   else if (c->is_unsearched)
     fputs("not searched", out);
   else if (c->faultless != NULL)
     fputs("only deadlocks are undecided", out);
   else if (c->limit != SEARCH_NO_LIMIT && c->limit != SEARCH_STEP_LIMIT)
     fputs("no error so far", out);
+  else if (c->is_shown)
+    fputs("see above", out);
+  else if (c->guess_option != NULL)
+    fputs("the result rests on a guess", out);
+  else if (c->is_bounded)
+    fputs("no error within the bound on the buffers", out);
+  else if (c->guarantee != SEARCH_EXACT && c->limit == SEARCH_NO_LIMIT && !c->has_trail)
+    fputs("no error, but states may have been missed", out);
   else
-    fputs(c->is_shown ? "see above" : c->sentence, out);
+    fputs(c->sentence, out);
+}
+
+/* The search for safety ends at its first error, which leaves its other parts open. */
+static void print_detail(const struct outcome *run, const struct outcome_claim *c, int room,
+                         FILE *out) {
+  if (c->verdict == OUTCOME_VERIFIED)
+    print_proof(run, c, out);
+  else if (c->verdict != OUTCOME_VIOLATED)
+    print_open(c, out);
+  else if (!c->is_shown && (c->trail_file == NULL || c->trail_file != run->trail_file))
+    print_violation(c, room, out);
+  else if (c->name == NULL && !run->counted_all && run->components == NULL)
+    fputs("see above; the search ended at this error", out);
+  else
+    fputs("see above", out);
 }
 
 /* ---- the table ---- */
 
 static void print_row(const struct table *t, const struct outcome_claim *c) {
-  const struct title title = title_of(c);
+  const struct title title = title_of(t->run, c);
   const char *style = c->verdict == OUTCOME_VERIFIED   ? STYLE_GOOD
                       : c->verdict == OUTCOME_VIOLATED ? STYLE_BAD
                                                        : STYLE_WARN;
   fprintf(t->out, "%s%*s%s%-*s%s", title.at, t->title_width - utf8_width(title.at), "",
           style_on(t->how.color, style), t->word_width, word_of(c), style_off(t->how.color));
-  if (c->verdict == OUTCOME_VERIFIED)
-    print_proof(t->run, c, t->out);
-  else if (c->verdict != OUTCOME_VIOLATED)
-    print_open(c, t->out);
-  else if (c->is_shown || (c->trail_file != NULL && c->trail_file == t->run->trail_file))
-    fputs("see above", t->out);
+  const int left = (int)t->how.columns - t->title_width - t->word_width;
+  const int room = left > MIN_DETAIL ? left : MIN_DETAIL;
+  char detail[DETAIL_BYTES] = "";
+  FILE *to = fmemopen(detail, sizeof detail - 1, "w");
+  print_detail(t->run, c, room, to != NULL ? to : t->out);
+  if (to != NULL)
+    fclose(to);
+  if (utf8_width(detail) > room)
+    fprintf(t->out, "%.*s…\n", (int)(skip(detail, room - 1) - detail), detail);
   else
-    print_violation(c, (int)t->how.columns - t->title_width - t->word_width, t->out);
-  fputc('\n', t->out);
+    fprintf(t->out, "%s\n", detail);
 }
 
 /* The verdict has the states of one search, unless it is a violation. */
@@ -166,14 +201,14 @@ static bool find_safety(const struct outcome *run, struct outcome_claim *safety)
     if (c->name == NULL)
       return false;
     is_decided |= c->is_undecided
-                      ? c->is_shown
+                      ? c->is_shown && !c->cannot_evaluate
                       : c->covers && !c->has_trail && run->verdict == OUTCOME_VERIFIED;
   }
   return is_decided;
 }
 
 static void widen(struct table *t, const struct outcome_claim *c) {
-  const int title = utf8_width(title_of(c).at) + 2, word = (int)strlen(word_of(c)) + 2;
+  const int title = utf8_width(title_of(t->run, c).at) + 2, word = (int)strlen(word_of(c)) + 2;
   t->title_width = title > t->title_width ? title : t->title_width;
   t->word_width = word > t->word_width ? word : t->word_width;
 }
@@ -194,6 +229,6 @@ void outcome_print_overview(const struct outcome *run, struct outcome_overview h
   char label[MAX_LABEL + 1];
   t.label_width = t.title_width <= MAX_LABEL ? t.title_width : narrowest;
   snprintf(label, sizeof label, "%-*s", t.label_width, not_checked);
-  outcome_print_not_checked(run, label, out);
+  outcome_print_not_checked(run, label, true, out);
   print_statistics(&t);
 }

@@ -239,6 +239,10 @@ void weak_memory_print(const struct ts_weak *weak, FILE *out) {
   }
 }
 
+bool weak_memory_has_question(const struct outcome *run) {
+  return outcome_weak_memory(run) != NULL && guess_option_of(run) != NULL;
+}
+
 void weak_memory_print_question(const struct outcome *run, const char *command, FILE *out) {
   const struct ts_weak *weak = outcome_weak_memory(run);
   const char *option = guess_option_of(run);

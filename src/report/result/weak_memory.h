@@ -15,6 +15,7 @@ void weak_memory_print(const struct ts_weak *, FILE *);
 /* If a result rests on a guess, prints its question, and the command for each answer. `command`
  * repeats the check, and ends with a blank. */
 void weak_memory_print_question(const struct outcome *, const char *command, FILE *);
+bool weak_memory_has_question(const struct outcome *);
 /* Prints the result of the check without weak memory, if there was one. */
 void weak_memory_print_plain(const struct outcome *, FILE *);
 /* Says which options would state all guesses, when they are right, and how to do without. */

@@ -230,9 +230,14 @@ void details_select_text(const struct ts_shape *shape, const struct ts_mover *m,
 
 const char *details_statement(struct details *d, const struct ts_edge *edge, uint32_t i,
                               const struct ts_mover *m) {
-  if (d->select[i].slot == 0 || m->role != TS_STATEMENT)
-    return steps_statement_in(d->ts->shape, edge, m);
-  details_select_text(d->ts->shape, m, d->select[i], d->statement);
+  const struct ts_shape *shape = d->ts->shape;
+  if (d->select[i].slot == 0 || (m->role != TS_STATEMENT && d->shows_all))
+    return steps_statement_in(shape, edge, m);
+  if (m->role == TS_STATEMENT)
+    details_select_text(shape, m, d->select[i], d->statement);
+  else
+    snprintf(d->statement, sizeof d->statement, "%.200s: not yet chosen",
+             steps_statement(shape, steps_as_written(shape, m)));
   return d->statement;
 }
 
@@ -291,9 +296,9 @@ static uint32_t first_statement(const struct details *d) {
 /* The first statement is always shown, and so is one that fails. The moves of a synchronous
  * step are not abridged. */
 uint32_t details_abridge(struct details *d, const struct inside *inside, bool shows_all) {
-  const bool shows_counting = shows_all || only_counts(d);
+  d->shows_all = shows_all;
   uint32_t n_counting = 0;
-  for (uint32_t i = 0; i < d->n_steps && !shows_counting; i++)
+  for (uint32_t i = 0; i < d->n_steps && !shows_all; i++)
     n_counting += is_counting(d, i) ? 1 : 0;
   const bool is_long =
       !shows_all && inside != NULL && d->n_steps - n_counting > DETAILS_STATEMENTS + 1;
@@ -302,7 +307,7 @@ uint32_t details_abridge(struct details *d, const struct inside *inside, bool sh
   if (is_long)
     select_steps(d, inside);
   for (uint32_t i = 0; i < d->n_steps; i++) {
-    const bool is_written = details_is_written(d, i) || (shows_counting && is_counting(d, i));
+    const bool is_written = details_is_written(d, i) || (shows_all && is_counting(d, i));
     if (i == first || i == d->failed || (is_written && !is_long))
       d->rank[i] = DETAILS_SHOWN;
     if (is_written && d->rank[i] != DETAILS_SHOWN)

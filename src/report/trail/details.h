@@ -56,6 +56,7 @@ struct details {
   uint32_t *changer;             /* by slot: 1 + the last inner step that changed it, or 0 */
   uint32_t failed;               /* the first inner step that is known to fail, or TS_NONE */
   bool is_obscure;               /* the values at that step are not all known */
+  bool shows_all;                /* as in the latest details_abridge() */
   bool has_messages;
   char message[VALUE_TEXT]; /* the values of the last one, for models that do not trace them */
   char statement[VALUE_TEXT]; /* the latest result of details_statement() */
@@ -91,7 +92,8 @@ bool details_is_written(const struct details *, uint32_t i);
 /* True if the walk's latest event, which has been read, does nothing but count in a select, and
  * no other process or proposition can see that. A report then shows only the select's end. */
 bool details_folds(const struct details *, const struct search_walk *);
-/* The statement of a mover in inner step i; the end of a select has its value. Valid until the
+/* The statement of a mover in inner step i; the end of a select has its value, and its
+ * counting is not spelt out unless all steps are shown. Valid until the
  * next call. */
 const char *details_statement(struct details *, const struct ts_edge *, uint32_t i,
                               const struct ts_mover *);

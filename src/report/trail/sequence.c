@@ -216,6 +216,14 @@ static void drop_destroyed(struct sequence *s, const uint8_t *state) {
 
 /* ---- steps ---- */
 
+/* A column is narrow, so a select keeps only what follows its bounds. */
+static const char *statement_of(struct sequence *s, const struct ts_edge *edge, uint32_t i) {
+  const struct details *d = s->details;
+  const char *text =
+      details_statement(s->details, edge, i, s->ts->shape->action[d->action[i]].mover);
+  return d->select[i].slot != 0 ? arena_printf(s->arena, "select%s", strrchr(text, ':')) : text;
+}
+
 /* Adds inner step i: as a rendezvous, as its message, or else as its statement. */
 static void add_action(struct sequence *s, const struct ts_edge *edge, uint32_t i) {
   const struct details *d = s->details;
@@ -239,9 +247,7 @@ static void add_action(struct sequence *s, const struct ts_edge *edge, uint32_t 
     add_operation(s, &op);
   else if (d->rank[i] == DETAILS_SHOWN ||
            (s->has_fault && d->failed == TS_NONE && i + 1 == d->n_steps))
-    add_row(
-        s, SEQUENCE_LOCAL, op.column,
-        arena_printf(s->arena, "%s", details_statement(s->details, edge, i, action->mover)));
+    add_row(s, SEQUENCE_LOCAL, op.column, statement_of(s, edge, i));
 }
 
 static void add_event(struct sequence *s, const struct search_walk *walk,

@@ -89,6 +89,18 @@ const char *steps_statement(const struct ts_shape *shape, const struct ts_mover 
   return *text == '\0' && has_statements(shape) ? VALUE_ENDED : text;
 }
 
+const struct ts_mover *steps_as_written(const struct ts_shape *shape,
+                                        const struct ts_mover *m) {
+  for (uint32_t a = 0; m->is_select && m->role != TS_STATEMENT && a < shape->n_actions; a++) {
+    const struct ts_mover *end = shape->action[a].mover;
+    if (shape->action[a].n_movers > 0 && end->is_select && end->role == TS_STATEMENT &&
+        end->owner == m->owner && end->call == m->call &&
+        end->position.line == m->position.line && end->position.column == m->position.column)
+      return end;
+  }
+  return m;
+}
+
 const char *steps_statement_in(const struct ts_shape *shape, const struct ts_edge *edge,
                                const struct ts_mover *m) {
   if (edge != NULL && edge->kind == TS_MODEL_ERROR && is_of_claim(shape, edge))

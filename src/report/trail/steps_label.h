@@ -21,6 +21,10 @@ const char *steps_statement_in(const struct ts_shape *, const struct ts_edge *,
 /* The same for trail files, JSON and other output for programs, whose words never change. */
 const char *steps_stable_statement(const struct ts_shape *, const struct ts_mover *);
 
+/* For a mover that counts in a select, the one that ends the select, and has its text; else the
+ * mover itself. */
+const struct ts_mover *steps_as_written(const struct ts_shape *, const struct ts_mover *);
+
 /* True if a claim takes this step alone because the system is stuck outside a valid end. */
 bool steps_is_deadlocked(const struct ts *, const struct ts_edge *, const uint8_t *state,
                          uint32_t length);

@@ -28,7 +28,7 @@ enum {
   MAX_BYTES = 1 << 22,  /* of all states */
   MAX_WORK = 1 << 19,   /* steps of all events that are looked at */
   WORK_PER_TICK = 4096, /* of a long event */
-  MAX_COUNTED = 1000,   /* states that the counting of selects adds to those of the cycle */
+  MAX_COUNTED = 2000,   /* states that the counting of selects adds to those of the cycle */
   MAX_CANDIDATES = 64
 };
 
@@ -239,7 +239,7 @@ static void find_candidates(struct survey *s) {
       visit_event(s, v.state, v.length, events.edge->event,
                   is_counted ? note_enabled_end : note_enabled);
       enabled |= s->executed;
-      if (s->only_counts && events.edge->kind == TS_FINE && s->n_candidates < MAX_CANDIDATES)
+      if (s->only_counts && events.edge->kind == TS_FINE)
         add_counted(s, &known, events.row, events.edge->length);
     }
     for (uint32_t k = 0; k < s->n_candidates; k++)
@@ -305,6 +305,8 @@ static uint64_t select_candidates(struct survey *s, bool are_all_constant) {
     return together;
   s->letter = letter_of(s, s->states.at[0].state, s->states.at[0].length);
   const bool all_suffice = suffice(s, together);
+  if (!all_suffice && s->n_candidates == MAX_CANDIDATES && are_all_constant)
+    return 0;
   for (uint32_t i = 0; i < s->n_candidates; i++)
     alone |= suffice(s, UINT64_C(1) << i) ? UINT64_C(1) << i : 0;
   if (alone != 0 || (!all_suffice && are_all_constant))
@@ -313,6 +315,23 @@ static uint64_t select_candidates(struct survey *s, bool are_all_constant) {
     if (suffice(s, together & ~(UINT64_C(1) << i)))
       together &= ~(UINT64_C(1) << i);
   return together;
+}
+
+/* A large select has more values than there are candidates at a time. Those that do not matter
+ * then count as taken, to make room for the next. */
+static uint64_t find_untaken(struct survey *s, bool are_all_constant) {
+  for (;;) {
+    find_candidates(s);
+    const uint64_t selected = s->work < MAX_WORK ? select_candidates(s, are_all_constant) : 0;
+    if (selected != 0 || s->n_candidates < MAX_CANDIDATES || s->work >= MAX_WORK)
+      return selected;
+    for (const struct candidate *c = s->candidate; c < s->candidate + s->n_candidates; c++) {
+      s->select = c->select;
+      note_taken(s, c->mover);
+    }
+    s->numbers = (struct pair_map){0};
+    s->n_candidates = 0;
+  }
 }
 
 static struct untaken describe(const struct survey *s, uint64_t selected) {
@@ -365,9 +384,7 @@ struct untaken untaken_find(const struct ts *product, const struct search_trail 
       read_cycle(s, trail->n_events - trail->n_cycle)) {
     s->next.batch.tick = tick;
     s->next.batch.context = s;
-    find_candidates(s);
-    if (s->work < MAX_WORK)
-      selected = select_candidates(s, constant == bits_lowest(propositions_count(product)));
+    selected = find_untaken(s, constant == bits_lowest(propositions_count(product)));
   }
   close_survey(s);
   return describe(s, selected);

@@ -9,6 +9,7 @@
 #include "report/trail/roster.h"
 #include "ts/describe/value.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* ---- instances that wait alike ---- */
@@ -21,7 +22,33 @@ static bool is_same_place(const struct ts_position *a, const struct ts_position 
   return a->line == b->line && a->column == b->column && is_same_text(a->file, b->file);
 }
 
-/* True if they wait at the same statements, for reasons that differ at most in their numbers.
+/* True if the number at `at` belongs to the instance: it is an index in the sentence, or the
+ * process's own number. */
+static bool is_own_number(const struct ts_waiter *w, const char *sentence, const char *at) {
+  const unsigned long number = strtoul(at, NULL, 10);
+  char index[32];
+  snprintf(index, sizeof index, "[%lu]", number);
+  return strstr(sentence, index) != NULL || (w->owner != NULL && number == w->owner->pid);
+}
+
+/* True if the sentences of option i differ only in numbers that belong to their instances. Any
+ * other difference may be the cause of the error. */
+static bool have_same_reason(const struct ts_waiter *a, const struct ts_waiter *b, uint32_t i) {
+  static const char digits[] = "0123456789";
+  const char *of_a = a->blocked[i].sentence, *of_b = b->blocked[i].sentence;
+  if (!roster_are_alike(of_a, of_b))
+    return false;
+  for (const char *x = of_a, *y = of_b; (x = strpbrk(x, digits)) != NULL;
+       x += strspn(x, digits), y += strspn(y, digits)) {
+    y = strpbrk(y, digits);
+    if (strtoul(x, NULL, 10) != strtoul(y, NULL, 10) &&
+        !(is_own_number(a, of_a, x) && is_own_number(b, of_b, y)))
+      return false;
+  }
+  return true;
+}
+
+/* True if they wait at the same statements for the same reasons.
  * Without owners, as in DVE, each instance has a text of its own. */
 static bool wait_alike(const struct ts_waiter *a, const struct ts_waiter *b) {
   if (!waiters_is_stuck(a) || !waiters_is_stuck(b) ||
@@ -30,20 +57,32 @@ static bool wait_alike(const struct ts_waiter *a, const struct ts_waiter *b) {
       (a->owner != NULL && !is_same_place(&a->position, &b->position)))
     return false;
   for (uint32_t i = 0; i < a->n_blocked; i++)
-    if (!roster_are_alike(a->blocked[i].sentence, b->blocked[i].sentence) ||
+    if (!have_same_reason(a, b, i) ||
         !roster_are_alike(a->blocked[i].statement, b->blocked[i].statement) ||
         (a->owner != NULL && a->blocked[i].call != b->blocked[i].call))
       return false;
   return true;
 }
 
-/* The first waiter that waits like this one, which may be itself. */
-static const struct ts_waiter *first_alike(const struct ts_waiters *all,
-                                           const struct ts_waiter *w) {
+static const struct ts_waiter *earliest_alike(const struct ts_waiters *all,
+                                              const struct ts_waiter *w) {
   const struct ts_waiter *first = all->at;
   while (first < w && !wait_alike(first, w))
     first++;
   return first;
+}
+
+/* The first waiter of this one's group, which may be itself. Waiting alike is not transitive,
+ * so a waiter that is only like a later member of a group stays alone. */
+static const struct ts_waiter *first_alike(const struct ts_waiters *all,
+                                           const struct ts_waiter *w) {
+  const struct ts_waiter *first = earliest_alike(all, w);
+  return earliest_alike(all, first) == first ? first : w;
+}
+
+static bool is_member(const struct ts_waiters *all, const struct ts_waiter *first,
+                      const struct ts_waiter *w) {
+  return w == first || (wait_alike(first, w) && first_alike(all, w) == first);
 }
 
 /* Waiters that are alike. */
@@ -56,7 +95,7 @@ struct group {
 static struct group group_of(const struct ts_waiters *all, const struct ts_waiter *first) {
   struct group g = {.first = first};
   for (const struct ts_waiter *w = first; w < all->at + all->n; w++) {
-    if (w != first && !wait_alike(first, w))
+    if (!is_member(all, first, w))
       continue;
     roster_add(&g.names, w->process);
     g.differs |= !is_same_place(&first->position, &w->position);
@@ -67,6 +106,8 @@ static struct group group_of(const struct ts_waiters *all, const struct ts_waite
 }
 
 /* ---- text ---- */
+
+enum { MAX_NAMED = 2 }; /* statements that share the only sentence of a process */
 
 /* True if one sentence can stand for both options. */
 static bool share_sentence(const struct ts_waiter *w, const struct ts_blocked *a,
@@ -163,9 +204,11 @@ static void print_group(const struct ts_waiters *all, const struct group *g,
   }
   print_head(g, steps, indent);
   if (w->n_blocked == 0 && !w->has_ended)
-    fputs(": it has no statement left", out);
-  if (only != NULL && !w->has_ended && shows_statement(w, only))
-    fprintf(out, " for %s", only->statement);
+    fputs(": no statement there can ever be executed", out);
+  for (uint32_t i = 0;
+       only != NULL && !w->has_ended && w->n_blocked <= MAX_NAMED && i < w->n_blocked; i++)
+    if (*only[i].statement != '\0' && !only[i].is_guard)
+      fprintf(out, " %s %s", i == 0 || only[i - 1].is_guard ? "for" : "or", only[i].statement);
   if (only != NULL && !w->has_ended && *only->sentence != '\0')
     fprintf(out, ": %s", only->sentence);
   fputc('\n', out);
@@ -177,10 +220,10 @@ static void print_group(const struct ts_waiters *all, const struct group *g,
     return;
   struct roster others = {0};
   for (const struct ts_waiter *other = w + 1; other < all->at + all->n; other++)
-    if (wait_alike(w, other))
+    if (is_member(all, w, other))
       roster_add(&others, other->process);
-  fprintf(out, "%*slikewise %s%s%s\n", indent + 2, "", style_on(steps->color, STYLE_NAME),
-          roster_text(&others).at, style_off(steps->color));
+  fprintf(out, "%*slikewise %s%s%s, with other values\n", indent + 2, "",
+          style_on(steps->color, STYLE_NAME), roster_text(&others).at, style_off(steps->color));
 }
 
 static void print_alone(const struct ts_waiters *all, const struct ts_waiter *w,
@@ -188,12 +231,20 @@ static void print_alone(const struct ts_waiters *all, const struct ts_waiter *w,
   print_group(all, &(struct group){.first = w}, steps, indent);
 }
 
-/* A process in the middle of its work is more likely the cause than one that waits for work, at
- * the head of its loop. */
+/* Stuck processes by how likely they are the cause, and not its result. */
+enum suspicion { UNEXPECTED_MESSAGE, MIDWAY, AT_LOOP_HEAD, SUSPICIONS };
+
+static enum suspicion suspicion_of(const struct ts_waiter *w) {
+  for (uint32_t i = 0; i < w->n_blocked; i++)
+    if (w->blocked[i].is_mismatch)
+      return UNEXPECTED_MESSAGE;
+  return w->is_at_loop ? AT_LOOP_HEAD : MIDWAY;
+}
+
 void waiters_print_stuck(const struct ts_waiters *all, const struct steps *steps, int indent) {
-  for (int is_at_loop = 0; is_at_loop <= 1; is_at_loop++)
+  for (enum suspicion suspicion = 0; suspicion < SUSPICIONS; suspicion++)
     for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++) {
-      if (!waiters_is_stuck(w) || w->is_at_loop != is_at_loop)
+      if (!waiters_is_stuck(w) || suspicion_of(w) != suspicion)
         continue;
       if (steps->is_unfolded) {
         print_alone(all, w, steps, indent);

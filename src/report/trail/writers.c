@@ -6,6 +6,8 @@
  */
 #include "report/trail/writers.h"
 
+#include <string.h>
+
 enum { WRITERS_LINES = 12, WRITERS_NAMES = 4 }; /* at most, in the text */
 
 struct finder {
@@ -21,6 +23,10 @@ struct finder {
 /* In a rendezvous that is one action, either mover may have written. */
 static void set_writer(const struct finder *f, struct last_write *w, uint32_t inner) {
   const struct ts_action *action = &f->ts->shape->action[f->request->details->action[inner]];
+  if (w->step < f->step) { /* this step writes the value again, or is the one that fails */
+    w->earlier_step = w->is_new ? 0 : w->step;
+    w->earlier_process = w->process;
+  }
   w->step = f->step;
   w->mover = action->n_movers == 1 ? action->mover : NULL;
   w->only_changes = w->is_new = false;
@@ -40,8 +46,9 @@ static void note_deed(void *context, uint32_t inner, enum ts_deed deed, uint32_t
       set_writer(f, w, inner);
 }
 
-static void note_changes(const struct finder *f, const uint8_t *state) {
+static void note_changes(const struct finder *f, struct ts_event event, const uint8_t *state) {
   const struct ts_shape *shape = f->ts->shape;
+  const struct ts_action *action = &shape->action[event.action];
   for (struct last_write *w = f->list.at; w < f->list.at + f->list.n; w++) {
     const struct ts_slot *s = &shape->slot[w->at.slot];
     const int64_t old = ts_value(s, f->previous), new = ts_value(s, state);
@@ -49,6 +56,11 @@ static void note_changes(const struct finder *f, const uint8_t *state) {
     const bool is_other =
         shape->variable[s->variable].is_unit && old != w->at.place && new != w->at.place;
     if (ts_slot_exists(shape, w->at.slot, state) && (is_new || (old != new && !is_other))) {
+      w->earlier_step = is_new || w->is_new ? 0 : w->step;
+      w->earlier_process = w->process;
+      w->process = action->n_movers == 1 && !action->mover->may_meet
+                       ? steps_mover(shape, action->mover)
+                       : NULL;
       w->step = f->step;
       w->is_new = is_new;
     }
@@ -89,7 +101,7 @@ static void note_step(struct finder *f, const struct search_walk *walk) {
   if (walk->edge != NULL && f->is_second)
     note_writes(f, walk->edge->event);
   else if (walk->edge != NULL)
-    note_changes(f, walk->state);
+    note_changes(f, walk->edge->event, walk->state);
   ts_copy(f->ts->shape, f->previous, walk->state, walk->length);
   f->length = walk->length;
 }
@@ -156,6 +168,15 @@ static void print_unwritten(const struct writers *list, int indent, FILE *out) {
     fputs(n == 1 ? " has its initial value\n" : " have their initial values\n", out);
 }
 
+/* Two processes that write one variable in turn are often the cause. */
+static void print_earlier(const struct ts_shape *shape, const struct last_write *w, int indent,
+                          FILE *out) {
+  if (w->earlier_step > 0 && w->earlier_process != NULL && w->mover != NULL &&
+      strcmp(w->earlier_process, steps_mover(shape, w->mover)) != 0)
+    fprintf(out, "%*sbefore that, %s changed it in step %u\n", indent, "", w->earlier_process,
+            w->earlier_step);
+}
+
 void writers_print(const struct writers *list, const struct steps *steps) {
   const struct ts_shape *shape = list->shape;
   const int indent = steps_note_indent(steps);
@@ -176,11 +197,12 @@ void writers_print(const struct writers *list, const struct steps *steps) {
             value_label(w->scope, w->name).at, w->only_changes ? "" : "last ", w->step);
     if (w->mover != NULL && w->mover->position.file != NULL) {
       fprintf(steps->out, " by %s: %s (", steps_mover(shape, w->mover),
-              steps_statement(shape, w->mover));
+              steps_statement(shape, steps_as_written(shape, w->mover)));
       steps_print_place(steps, &w->mover->position);
       fputc(')', steps->out);
     }
     fputs(w->only_changes ? ", and has not changed since\n" : "\n", steps->out);
+    print_earlier(shape, w, indent + 2, steps->out);
   }
   if (n_earlier > 0)
     fprintf(steps->out, "%*s… and %u more; --json lists them\n", indent, "", n_earlier);

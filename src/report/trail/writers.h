@@ -12,8 +12,11 @@ struct last_write {
   struct value_cursor at;
   uint32_t step;                /* 0: it has its initial value */
   const struct ts_mover *mover; /* NULL if the statement is unknown */
-  bool only_changes;            /* later steps may have written the same value */
-  bool is_new;                  /* the step only starts its process */
+  /* The last change before `step`, and the processes that began the two steps. */
+  uint32_t earlier_step;
+  const char *earlier_process, *process;
+  bool only_changes; /* later steps may have written the same value */
+  bool is_new;       /* the step only starts its process */
 };
 
 struct writers {

@@ -18,6 +18,7 @@ struct ts_blocked {
   /* What it needs, in the fixed wording of JSON: "fork[right] == 0, is 1". "" if unknown. */
   const char *reason;
   const char *sentence; /* the same for people: "c is empty". "" if unknown */
+  bool is_mismatch;     /* a receive that cannot take the first message of a buffer */
   bool is_guard; /* the sentence is about a condition, so it needs no statement beside it */
   struct ts_position position;
   const struct ts_call *call;
