@@ -215,7 +215,8 @@ def check_the_page_shades_the_steps_that_repeat(t):
         b.key("End")
         text = b.value("document.getElementById('facts').innerText")
         assert re.search(r"P\[0\]@try\s+true", text) and "claim" not in text, text
-        assert "P[0] never moves, although it could in 2 of the 6 states" in text and "--fairness strong" in text
+        assert "P[0] and P[1] never move, although they could in 2 of the 6 states" in text
+        assert "--fairness strong" in text
         assert b.value("document.getElementById('verdict').textContent").endswith("under weak fairness")
 
 

@@ -99,7 +99,8 @@ def check_page_shows_who_waits(t):
     t.run("sim", "m.pml", "--seed", "4", "--html", "p.html", status=1)
     with browser.Browser(t.folder / "p.html") as b:
         text = b.value("document.body.innerText")
-    assert "a simulation: " in text and "deadlock" in text and "m.pml, 1 steps" in text and "needs x == 2" in text, text
+    assert "a simulation: " in text and "deadlock" in text and "m.pml, 1 steps" in text, text
+    assert "x == 2 is false: x is 1" in text, text
 
 
 def check_stdin_as_parameter_or_field_is_no_input(t):

@@ -360,10 +360,76 @@ def check_the_page_is_stepped_through(t):
     shown = {name: value for name, value in run["final"].items() if value not in ("0", "[]")}
     assert shown.pop("processes") and "processes" not in seen["end"]["state"]
     assert shown.items() <= seen["end"]["state"].items(), (shown, seen["end"]["state"])
-    assert "middle[1]" in seen["end"]["stuck"] and "a message in c" in seen["end"]["stuck"] and not seen["two"]["stuck"]
+    assert "middle[1]" in seen["end"]["stuck"] and "c is empty" in seen["end"]["stuck"] and not seen["two"]["stuck"]
     printed = next(s["step"] for s in run["steps"] if any(x["kind"] == "print" for m in s["moves"] for x in m["messages"]))
     assert seen["searched"]["found"] == 1 and seen["next"]["now"] == printed, seen["next"]
     assert seen["typing"]["now"] == printed and seen["left"]["found"] == 0
+
+
+WAITERS = """chan jobs = [1] of { byte }, replies = [1] of { byte }; byte go, turn = 9, crashed;
+active [3] proctype server() { end: do :: jobs?1 :: jobs?2 od }
+active proctype poller() { do :: turn == 0 && go == 1 od }
+active [2] proctype reader() { replies?7 }
+active [3] proctype taker() { turn == _pid }
+active proctype crash() { turn = 0; replies!1 }
+"""
+
+
+def page_of(t, text, *options):
+    browser.need(t)
+    t.run("check", t.file("m.pml", text), "-q", *options, status=1)
+    t.run("trail", "m.pml", "--html", "p.html")
+    return browser.Browser(t.folder / "p.html")
+
+
+def lines_of(b, selector):
+    return b.value(f"document.querySelector('{selector}').innerText").strip().split("\n")
+
+
+@large
+def check_the_page_folds_the_waiters(t):
+    with page_of(t, WAITERS) as b:
+        lines = lines_of(b, "#stuck > div")
+        assert lines[0].startswith("reader[4] and reader[5] wait at line 4: replies?7 is blocked: "), lines
+        assert lines[1:] == ["taker[6] waits at line 5: turn == _pid is false: turn is 0, _pid is 6",
+                             "likewise taker[7] and taker[8]",
+                             "poller[3] waits at line 3: go == 1 is false: go is 0",
+                             "server[0] to server[2] wait at a valid end; crash[9] has ended"], lines
+        for i in 0, 1:
+            b.click(f"document.querySelectorAll('#stuck summary')[{i}]")
+        lines = lines_of(b, "#stuck > div")
+        assert "taker[8] waits at line 5: turn == _pid is false: turn is 0, _pid is 8" in lines, lines
+        assert lines[-1] == "server[2] waits at line 2 (end, a valid end): jobs is empty", lines
+
+
+@large
+def check_the_page_shows_a_value_that_has_become_0(t):
+    with page_of(t, "byte alive = 1, idle, read, x; active proctype P() { alive = 0; x = 1; assert(read) }\n") as b:
+        state = b.value(NOTE)["state"]
+        assert state["alive"] == state["read"] == "0" and "idle" not in state, state
+        b.click("document.getElementById('zero')")
+        assert b.value(NOTE)["state"]["idle"] == "0"
+
+
+@large
+def check_the_page_shows_a_select_as_one_step(t):
+    listed = "[...document.querySelectorAll('#steps li:not([hidden])')].map(li => li.innerText)"
+    with page_of(t, "byte top = 9, v = 7; active proctype P() { select(v : 0 .. top); v == 4; assert(false) }\n",
+                 "--no-deadlock") as b:
+        steps = b.value(listed)
+        assert len(steps) == 4 and "select(v : 0 .. top): v = 4" in steps[1] and lines_of(b, "#count") == [""], steps
+        b.key("Home")
+        b.click("document.getElementById('later')")
+        assert "v = 4" in lines_of(b, "#steps .now")[-1]
+        assert b.value("[...document.querySelectorAll('#state tr')].map(row => row.textContent)").count("v4was 7") == 1
+        b.click("document.querySelector('#variables summary')")
+        b.click("document.querySelector('#variables input[value=v]')")
+        assert "v: 2 -> 3" in "".join(b.value(listed))
+    starves = (Path(t.source) / "tests/faults/inputs/select-starves-first-slot.pml").read_text()
+    with page_of(t, starves, "--fairness", "strong", "--trail", "m.trail") as b:
+        steps = b.value(listed)
+        assert len(steps) == 3 and "the cycle begins here" in steps[1] and "repeat forever" in steps[2], steps
+        assert "poller[0] never takes the option at line 7: select(slot : 0 .. SLOTS - 1): slot = 0" in lines_of(b, "#cycle")
 
 
 @large
@@ -386,7 +452,7 @@ def check_pages_of_all_languages(t):
     for name in "peterson.dve", "philosophers.pnml", "stack.c":
         t.file(name, (Path(t.source) / "models" / name).read_text())
     for words, said, mark in [(["f.dve"], "index of 'a'", ".fault"), (["peterson.dve", "--ltl", "<> P.critical"], "does not hold", ".fault"),
-                              (["philosophers.pnml", "--property", "deadlock"], "deadlock", "#stuck tr"), (["stack.c"], "popped", "code")]:
+                              (["philosophers.pnml", "--property", "deadlock"], "deadlock", "#stuck code"), (["stack.c"], "popped", "code")]:
         done = t.run("check", "-q", *words, status=None)
         if "not well-formed XML" in done.stderr:
             continue

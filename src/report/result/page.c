@@ -5,7 +5,7 @@
 #include "report/format/json.h"
 #include "report/trail/sequence.h"
 #include "report/trail/sequence_pen.h"
-#include "report/trail/waiters.h"
+#include "report/trail/why.h"
 #include "ts/describe/value.h"
 
 #include <stdlib.h>
@@ -70,6 +70,19 @@ static void write_processes(const struct page *page, struct arena *arena, struct
   waiters_write_json(&processes, json, "processes");
 }
 
+/* What the text says about the cause, and the run's JSON does not: the processes that were
+ * removed before a deadlock, and which untaken options are values of a select. */
+static void write_cause(const struct why *why, struct json *json) {
+  json_open_array(json, "removed", true);
+  for (uint32_t i = why == NULL ? 0 : why->removed.n; i > 0; i--)
+    json_put_string(json, NULL, why->removed.at[i - 1]);
+  json_close_array(json);
+  json_open_array(json, "untaken_values", true);
+  for (uint32_t i = 0; why != NULL && i < why->cycle.untaken.n; i++)
+    json_put_bool(json, NULL, why->cycle.untaken.at[i].is_value);
+  json_close_array(json);
+}
+
 /* How the page shows the names that are declared in inner blocks. */
 static void write_labels(const struct ts_shape *shape, struct json *json) {
   json_open_object(json, "labels", false);
@@ -99,6 +112,7 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   write_source(&json, source);
   outcome_write_run(run, &json, "run");
   write_processes(page, arena, &json);
+  write_cause(run->why, &json);
   const struct ts_position *error = outcome_error_position(run), nowhere = {0};
   json_open_object(&json, "error_at", true);
   steps_write_position(&json, error != NULL ? error : &nowhere);
