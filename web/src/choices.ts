@@ -47,7 +47,7 @@ export class Choices {
     this.taken = taken;
     this.select(taken.length);
     list.replaceChildren(...next.enabled.map((event, i) => this.enabledItem(event, [...taken, i + 1])));
-    byId("blocked", HTMLElement).replaceChildren(...next.blocked.flatMap(waiter => this.blockedItems(waiter)));
+    byId("blocked", HTMLElement).replaceChildren(...this.blockedList(next.blocked));
     const possible = list.querySelectorAll<HTMLElement>(".choice:enabled");
     random.disabled = possible.length === 0;
     random.onclick = () => possible[Math.floor(Math.random() * possible.length)]?.click();
@@ -60,12 +60,25 @@ export class Choices {
       event.fault !== null && element("span", { className: "error" }, `${event.successor ? "fails" : "model error"}: ${event.fault}`));
   }
 
-  private blockedItems(waiter: Waiter): HTMLElement[] {
-    const { process, ended, valid_end, waits, left_out } = waiter;
+  /** Processes in the middle of their work come first. Those at a valid end are folded. */
+  private blockedList(waiters: Waiter[]): HTMLElement[] {
+    const stuck = waiters.filter(w => !w.ended && !w.valid_end).sort((a, b) => Number(a.loop_head) - Number(b.loop_head));
+    const idle = waiters.filter(w => !w.ended && w.valid_end), ended = waiters.filter(w => w.ended);
+    const about = (some: Waiter[], one: string, several: string): string =>
+      `${some.map(w => w.process).join(", ")} ${some.length === 1 ? one : several}`;
+    const items = stuck.flatMap(w => this.blockedItems(w));
+    if (idle.length > 0)
+      items.push(element("li", {}, element("details", {}, element("summary", {}, `${about(idle, "waits", "wait")} at a valid end`),
+        element("ul", { className: "messages" }, ...idle.flatMap(w => this.blockedItems(w))))));
+    if (ended.length > 0) items.push(element("li", { className: "note" }, about(ended, "has ended", "have ended")));
+    return items;
+  }
+
+  private blockedItems({ process, waits, left_out }: Waiter): HTMLElement[] {
     const item = (...parts: (Node | string | undefined)[]) => element("li", {}, element("code", {}, `${process}: `), ...parts);
-    if (ended || waits.length + left_out === 0) return [item(ended ? "has ended" : "has no statement left")];
-    const items = waits.map(wait => item(element("code", {}, wait.statement), " ", this.editor.link(wait), element("div", { className: "note" },
-      valid_end && "at a valid end; ", wait.needs === "" ? "another step takes precedence" : `needs ${wait.needs}`)));
+    if (waits.length + left_out === 0) return [item("has no statement left")];
+    const items = waits.map(wait => item(element("code", {}, wait.statement), " ", this.editor.link(wait),
+      element("div", { className: "note" }, wait.because || "another step takes precedence")));
     return left_out > 0 ? [...items, item(`${left_out} more statements, which may be blocked`)] : items;
   }
 }

@@ -33,10 +33,19 @@ export interface ProfileRow extends Place {
   trend: "steady" | "spreading" | "exhausted" | "growing";
 }
 
+export interface Claim {
+  name: string | null;
+  what: string;
+  verdict: Verdict;
+  message: string;
+  error: string | null;
+  trail: string | null;
+}
+
 export interface Report {
   verdict: Verdict;
   trail: string | null;
-  claims: { name: string | null; what: string; verdict: Verdict; message: string; trail: string | null }[];
+  claims: Claim[];
   not_covered: string[] | null;
   deadlocks: number | null;
   vacuity: { findings: (Place & { claim: string | null; message: string })[] } | null;
@@ -50,7 +59,8 @@ export interface Waiter {
   process: string;
   ended: boolean;
   valid_end: boolean;
-  waits: (Place & { statement: string; needs: string })[];
+  loop_head: boolean;
+  waits: (Place & { statement: string; because: string })[];
   left_out: number;
 }
 

@@ -1,6 +1,6 @@
 // Shows the result of a check or a simulation.
 import { join } from "shlex";
-import { diagnosticsOf, type Ended, pageOf, replay, type Report, reportOf, simulationOf, type Statement, type Verdict } from "./commands";
+import { type Claim, diagnosticsOf, type Ended, pageOf, replay, type Report, reportOf, simulationOf, type Statement, type Verdict } from "./commands";
 import { button, byId, copy, element } from "./dom";
 import type { Editor } from "./editor";
 import { download } from "./files";
@@ -10,6 +10,9 @@ import type { RunView } from "./run";
 import { STOPPED } from "./runner";
 
 const MARKS = { verified: "✓", violated: "✗", inconclusive: "?", rejected: "!", simulated: "↝" };
+const SHOW = "Show the run";
+/** Notes about violations during a search, which its report repeats. */
+const INTERIM = /^violated: |the search goes on for \d+ more|; shortening a \w+ of [\d,]+ steps$/;
 
 function section(title: string, open: boolean, ...children: (Node | false)[]): HTMLElement {
   return element("details", { open }, element("summary", {}, title), ...children);
@@ -29,14 +32,28 @@ function commandLine({ words }: Ended): HTMLElement {
 function gapsOf({ verdict, not_covered, deadlocks }: Report): string[] {
   const partly = not_covered?.filter(what => what !== "deadlocks") ?? [], gaps = [];
   if (not_covered?.includes("deadlocks")) gaps.push("Deadlocks were not checked.");
-  if (partly.length > 0) gaps.push(`Checked only in the states that the claim reaches: ${partly.join(", ")}.`);
+  if (partly.length > 0) gaps.push(`Not checked in the states that no claim reaches: ${partly.join(", ")}.`);
   if (verdict === "verified" && deadlocks)
     gaps.push(`The model has ${deadlocks === 1 ? "a deadlock" : "deadlocks"}, which this check does not count as an error.`);
   return gaps;
 }
 
+/** The search for this claim has ended at an error of the system. */
+function isUndecided({ name, verdict, error }: Claim): boolean {
+  return name !== null && verdict === "inconclusive" && error !== null && !/claim|cycle/.test(error);
+}
+
+/** What follows a property's verdict, without repeating the headline. */
+function remarkOf({ output }: Ended, report: Report, claim: Claim): string {
+  const { verdict, message, trail } = claim;
+  if (isUndecided(claim)) return "its search ended at an error of safety";
+  if (verdict === "violated" && trail !== null && trail === report.trail) return "see above";
+  return output.includes(`${message} (deadlock)`) ? `${message} (deadlock)` : message;
+}
+
 export class Results {
   private readonly panel = byId("results", HTMLElement);
+  private readonly properties = byId("properties", HTMLElement);
   private readonly report = byId("report", HTMLElement);
   private readonly tools = byId("run-tools", HTMLElement);
   private replaying = new AbortController();
@@ -46,6 +63,7 @@ export class Results {
   /** Without a result, the panel explains the page. */
   clear(isBusy = false): void {
     this.replaying.abort();
+    this.properties.replaceChildren();
     this.report.replaceChildren();
     this.tools.replaceChildren();
     this.run.clear();
@@ -68,8 +86,9 @@ export class Results {
     this.headline("rejected", text);
   }
 
-  private showMessages(ended: Ended): void {
-    this.report.append(element("ul", { className: "messages" }, ...this.editor.list(diagnosticsOf(ended))));
+  private showMessages(ended: Ended, hasReport = false): void {
+    const messages = diagnosticsOf(ended).filter(d => !(hasReport && d.severity === "note" && d.file === null && INTERIM.test(d.message)));
+    this.report.append(element("ul", { className: "messages" }, ...this.editor.list(messages)));
   }
 
   /** `progress` is the last progress line. */
@@ -85,12 +104,13 @@ export class Results {
       this.headline(report.verdict, ended.output.split("\n")[0] ?? "");
       this.report.append(...gapsOf(report).map(text => element("p", { className: "warning" }, text)));
     } else if (ended.status !== 0) this.headline("rejected", "not checked");
-    this.showMessages(ended);
+    this.showMessages(ended, report !== null && ended.failure === undefined);
     if (report) this.showFindings(ended, report);
     const listed = report?.claims.map(claim => claim.trail) ?? [], others = trails.filter(name => !listed.includes(name));
     if (trails.length > 1 && others.length > 0)
       this.report.append(element("p", {}, ...others.flatMap(name => [this.trailButton(ended, name, name), " "])));
-    const first = report?.trail ?? trails[0];
+    // A stopped check has no report to name the violation that leads.
+    const first = report?.trail ?? trails.find(name => name.endsWith(".safety.trail")) ?? trails[0];
     this.report.append(...profileOf(ended, this.editor), element("footer", {}, commandLine(ended), ...fullReport(ended, first === undefined)));
     if (first !== undefined) void this.showTrail(ended, first);
     void this.showFinal(ended);
@@ -114,15 +134,35 @@ export class Results {
     footer?.append(...fullReport(ended, false));
   }
 
+  private propertyRow(ended: Ended, report: Report, claim: Claim): HTMLElement {
+    const { name, what, verdict, trail } = claim;
+    const title = name !== null ? what : report.not_covered?.includes("deadlocks") ? "safety, without deadlocks" : "safety";
+    const isBorrowed = isUndecided(claim) && report.claims.some(other => other.verdict === "violated" && other.trail === trail);
+    return element("tr", {},
+      element("th", { scope: "row" }, element("div", {}, title)),
+      element("td", { className: verdict }, isUndecided(claim) ? "undecided" : verdict,
+        report.vacuity?.findings.some(f => f.claim === name) && element("span", { className: "warning" }, ", vacuously")),
+      element("td", {}, remarkOf(ended, report, claim)),
+      element("td", {}, trail !== null && !isBorrowed && Object.assign(this.trailButton(ended, trail, SHOW), { value: trail })));
+  }
+
+  /** Says in the table whose run is below it, and scrolls the table to that row. */
+  private markShown(trail: string): void {
+    const buttons = [...this.properties.querySelectorAll("button")];
+    for (const each of buttons) {
+      each.ariaPressed = String(each.value === trail);
+      each.textContent = each.value === trail ? "Shown below" : SHOW;
+    }
+    const row = this.properties.querySelector("tr:has([aria-pressed=true])")?.getBoundingClientRect();
+    const box = this.properties.getBoundingClientRect();
+    if (row) this.properties.scrollBy(0, Math.min(row.top - box.top, Math.max(0, row.bottom - box.bottom)));
+  }
+
   private showFindings(ended: Ended, report: Report): void {
-    const { claims, vacuity, not_covered, unreached, never_possible, unreached_incomplete } = report;
+    const { claims, vacuity, unreached, never_possible, unreached_incomplete } = report;
     const findings = vacuity?.findings ?? [];
-    const rows = claims.map(({ name, what, verdict, message, trail }) => element("tr", {},
-      element("th", { scope: "row" }, name !== null ? what : not_covered?.includes("deadlocks") ? "safety, without deadlocks" : "safety"),
-      element("td", { className: verdict }, verdict, findings.some(f => f.claim === name) && element("span", { className: "warning" }, ", vacuously")),
-      element("td", {}, message, ended.output.includes(`${message} (deadlock)`) ? " (deadlock) " : " ",
-        trail !== null && this.trailButton(ended, trail, "Show the run"))));
-    if (rows.length > 1) this.report.append(element("table", { ariaLabel: "Properties" }, ...rows));
+    if (claims.length > 1)
+      this.properties.append(element("table", { ariaLabel: "Properties" }, ...claims.map(claim => this.propertyRow(ended, report, claim))));
     this.report.append(element("ul", { className: "messages" }, ...findings.map(f => element("li", {}, this.editor.link(f), " ",
       element("b", { className: "warning" }, "vacuous: "), f.claim !== null && claims.length > 1 && `${f.claim}: `, f.message))));
     const note = unreached_incomplete && "Under symmetry, unreached statements may go unnoticed.";
@@ -146,6 +186,7 @@ export class Results {
     this.replaying.abort();
     const { signal } = this.replaying = new AbortController();
     const bytes = check.made.get(trail);
+    this.markShown(trail);
     if (!bytes) {
       this.tools.replaceChildren();
       this.run.showText("The run cannot be shown, because its trail is outside the model's folder.");

@@ -45,9 +45,9 @@ export class RunView {
     this.onStep?.(step);
   }
 
-  /** A long report would push the run out of its panel. */
+  /** A long report would push the run out of its panel. The verdicts stay above it. */
   private reveal(): void {
-    byId("results", HTMLElement).scrollBy(0, this.box.getBoundingClientRect().top - byId("verdict", HTMLElement).getBoundingClientRect().bottom);
+    byId("results", HTMLElement).scrollBy(0, this.box.getBoundingClientRect().top - byId("summary", HTMLElement).getBoundingClientRect().bottom);
   }
 
   private enlarge(isOn: boolean): void {
@@ -92,7 +92,7 @@ export class RunView {
       frame.contentWindow?.postMessage(view, "*");
       while (frame.previousSibling) frame.previousSibling.remove();
       // The arrow keys should step at once, but a user who is typing keeps the keyboard.
-      if (!isChosen && document.activeElement?.closest("#actions, #report")) frame.focus({ preventScroll: true });
+      if (!isChosen && document.activeElement?.closest("#actions, #properties, #report")) frame.focus({ preventScroll: true });
     };
     this.content.append(frame);
     this.box.hidden = false;

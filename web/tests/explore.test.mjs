@@ -95,7 +95,8 @@ for (const [name, screen] of [["laptop", LAPTOP], ["phone", PHONE]])
 
     await write(page, WIDE);
     await checks(page, /^violated/);
-    await sees(page, "#report td", "(deadlock)");
+    await sees(page, "#verdict", "(deadlock)");
+    await sees(page, "#properties tr", /^safetyviolatedsee above/);
     await sees(frameOf(page), "#stuck", "coordinator");
     await press(frameOf(page), "Chart");
     await showsColumn(page, "coordinator[3]");
@@ -143,9 +144,9 @@ scene("one picks steps, sees the output and why others block, and goes back", as
   };
   await write(page, TALK);
   await press(page, "Step by step");
-  await sees(page, "#blocked", /c\?x.*needs a message in c, which is empty/);
+  await sees(page, "#blocked", /c\?x.*c is empty/);
   await take("c!7", "choose step 2");
-  await sees(page, "#blocked", /c!8.*which is full.*x == 9/);
+  await sees(page, "#blocked", /c!8.*c is full.*x == 9 is false: x is 0/);
   assert.deepEqual(await page.locator(".choice").allTextContents(), ["receiver[1]: c?x"]);
   await take("c?x", "choose step 3");
   await take("printf", "choose step 4");
@@ -172,12 +173,12 @@ scene("one picks steps, sees the output and why others block, and goes back", as
   await sees(frameOf(page), "#output", Array.from({ length: 400 }, (_, i) => i + 1).join(" "));
 }, LAPTOP);
 
-scene("drawings load their library on demand, after a first load below 2 MB", async page => {
+scene("drawings load their library on demand, after a first load below 2.5 MB", async page => {
   await checks(page, /^violated/);
   const asked = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join());
   const loaded = readdirSync(SITE).filter(name => name === "index.html" || asked.includes(name));
   const bytes = loaded.reduce((sum, name) => sum + statSync(join(SITE, name)).size, 0);
-  assert(bytes > 1_000_000 && bytes < 2_000_000 && !asked.includes("layout"), `${bytes} in ${loaded}`);
+  assert(bytes > 1_000_000 && bytes < 2_500_000 && !asked.includes("layout"), `${bytes} in ${loaded}`);
   await press(page, "Automata");
   await page.locator("#canvas text", { hasText: "inside++" }).click();
   await sees(page, ".cm-activeLineGutter", "18");

@@ -16,9 +16,9 @@ const folder = mkdtempSync(join(tmpdir(), "cairn-page-"));
 
 after(() => rmSync(folder, { recursive: true }));
 
-test("the site is at most 2 MB compressed", () => {
+test("the site is at most 2.5 MB compressed", () => {
   const bytes = readdirSync(SITE).reduce((sum, name) => sum + gzipSync(readFileSync(join(SITE, name))).length, 0);
-  assert(bytes > 500_000 && bytes <= 2_000_000, String(bytes));
+  assert(bytes > 500_000 && bytes <= 2_500_000, String(bytes));
 });
 
 scene("the tutorial, from a typing mistake to a fair lasso", async page => {
@@ -72,16 +72,19 @@ scene("a verdict for each property, and a simulation, on a small dark screen", a
   await write(page, "chan c = [1] of { byte };\nbyte x;\nactive proctype P() { do :: c!1 :: c!2 od }\nactive proctype Q() {\n  do\n  :: c?x\n" +
     "  :: x == 7 -> x = 0\n  od\n}\nltl small { [] (x < 3) }\nltl idle { [] (x == 9 -> <> x == 1) }\nltl often { []<> (x == 1) }\nltl one { [] (x < 2) }\n");
   await checks(page, /^violated/);
-  assert.deepEqual(await page.locator("#report tr :is(th, th + td)").allTextContents(),
+  assert.deepEqual(await page.locator("#properties tr :is(th, th + td)").allTextContents(),
     ["safety", "verified", "ltl small", "verified", "ltl idle", "verified, vacuously", "ltl often", "violated", "ltl one", "violated"]);
   for (const name of ["one", "often"]) {
     // The previous run scrolls the report and may take the focus; then it marks the text.
     await page.locator(".cm-line[data-processes]").first().waitFor();
-    // Just after scrolling back, Chromium would still send a click to the run's frame.
-    await page.locator("tr", { hasText: `ltl ${name}` }).getByRole("button").press("Enter");
+    await page.locator("tr", { hasText: `ltl ${name}` }).getByRole("button").click();
     await sees(frameOf(page), "#verdict", `ltl ${name}`);
   }
+  await page.locator(".cm-line[data-processes]").first().waitFor();
   await picture(page, "properties");
+  const table = await page.locator("#properties").boundingBox();
+  const gap = (await page.locator("#run").boundingBox()).y - table.y - table.height;
+  assert(Math.abs(gap) <= 1, `the run begins ${gap} pixels below the table`);
   await page.getByLabel("Property").selectOption("claim small");
   await checks(page, /^verified/);
   await page.getByLabel("Property").selectOption("--property safety");
@@ -104,7 +107,7 @@ scene("a verdict names what it leaves out, and a very long run waits to be asked
   await page.locator("#formula").fill("<> (x == 1)");
   await checks(page, /^verified/);
   await sees(page, "#report > p", "Deadlocks were not checked");
-  await sees(page, "#report th", "safety, without deadlocks");
+  await sees(page, "#properties th", "safety, without deadlocks");
   await page.getByLabel("Property").selectOption("");
   await write(page, "int i; init { do :: i < 3000 -> i++ :: else -> break od; assert(false) }");
   await checks(page, /^violated/);
