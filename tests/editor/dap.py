@@ -3,6 +3,7 @@
 
 import json
 import sys
+from pathlib import Path
 
 from clients import Debugger, main
 
@@ -216,6 +217,42 @@ def check_a_deadlock_and_a_model_error(t):
     )
     assert d.launch(model="m.dve", trail="d.trail") == ("exception", "P after step 1 of 1", 3)
     assert d.scope("Locals")["y"] == "7" and d.value("y + x") == "8"
+    d.end()
+
+
+def check_stuck_processes_come_first(t):
+    d = checked(t, "chan c = [1] of { byte }; byte x;\nactive [2] proctype Server() { end: do :: c?_ od }\n"
+                   "active proctype Poller() { do :: x == 1 od }\nactive proctype Client() { x = 2; x == 3 }\n")
+    assert d.launch(model="m.pml") == ("exception", "Client[3] after step 1 of 1", 4)
+    assert [(thread["id"], thread["name"]) for thread in d.ask("threads")["threads"]] == [
+        (4, "Client[3]"), (3, "Poller[2]"), (1, "Server[0]"), (2, "Server[1]")]
+    said = d.output()
+    assert "Client[3] waits at m.pml:4: x == 3 is false: x is 2" in said, said
+    assert "Server[0] and Server[1] wait at a valid end" in said, said
+    d.go("stepBack")
+    assert [thread["id"] for thread in d.ask("threads")["threads"]] == [1, 2, 3, 4]
+    d.end()
+
+
+def check_a_select_is_one_step(t):
+    text = "byte top = 200, v = 7;\nactive proctype P() {\n  select(v : 0 .. top);\n  assert(v != 150)\n}\n"
+    d = checked(t, text)
+    assert d.launch([3], model="m.pml")[0::2] == ("breakpoint", 3)
+    assert d.go("next")[2] == 4 and d.scope("Changed") == {"v": "7 -> 150"}
+    said = d.output()
+    assert said.count("select") == 1 and "v = 150" in said and "not shown" not in said, said
+    assert d.go("stepBack")[1].startswith("P[0] after step 0 ")
+    assert d.go("stepOut", threadId=1)[2] == 4
+    assert d.go("reverseContinue")[1].startswith("P[0] after step 0 ")
+    assert d.go("continue")[0] == "exception"
+    d.end()
+
+
+def check_a_fair_lasso_names_the_value_that_is_never_chosen(t):
+    text = Path(t.source, "tests/faults/inputs/select-starves-first-slot.pml").read_text()
+    d = checked(t, text, "m.pml", "--fairness", "strong")
+    d.launch(model="m.pml")
+    assert d.go("continue")[0] == "exception" and "select(slot : 0 .. SLOTS - 1): slot = 0" in d.output()
     d.end()
 
 

@@ -123,13 +123,13 @@ static const bool *marked_actions(const struct adapter *a) {
   return any ? is_marked : NULL;
 }
 
-/* True if the step from this position executes a marked action. */
+/* True if the step from this position executes a marked action. A select counts once. */
 static bool is_at_breakpoint(struct recording *r, const bool *is_marked, uint32_t position) {
   const struct details *d =
       is_marked != NULL && position < r->n_steps ? recording_details(r, position + 1) : NULL;
   for (uint32_t i = 0; d != NULL && i < d->n_steps; i++)
     if (d->action[i] < r->shape->n_actions && is_marked[d->action[i]])
-      return true;
+      return !recording_is_within_select(r, position);
   return false;
 }
 
@@ -139,12 +139,14 @@ static void print_steps(struct adapter *a, uint32_t from, uint32_t to) {
   struct recording *r = a->view.recording;
   if (to < from)
     print(a, rpc_text("back to step %u\n", to));
-  if (to > from && to - from > MAX_PRINTED) {
-    print(a, rpc_text("(%u steps are not shown)\n", to - from - MAX_PRINTED));
-    from = to - MAX_PRINTED;
-  }
-  for (; from < to; from++)
-    print(a, recording_step_text(r, from + 1));
+  uint32_t first = to;
+  for (uint32_t n = 0; first > from && n < MAX_PRINTED; first--)
+    n += recording_is_folded(r, first) ? 0 : 1;
+  if (first > from)
+    print(a, rpc_text("(%u steps are not shown)\n", first - from));
+  for (; first < to; first++)
+    if (!recording_is_folded(r, first + 1))
+      print(a, recording_step_text(r, first + 1));
   if (to == r->cycle_start)
     print(a, rpc_text("the cycle begins here\n"));
 }
@@ -183,7 +185,8 @@ static void run_on(struct adapter *a, uint32_t from, int direction, json_int_t t
   uint32_t at = from;
   while (at != end && at != r->cycle_start && r->edge[at].kind == TS_FINE &&
          !is_at_breakpoint(r, is_marked, at) &&
-         !(thread > 0 && view_moves(&a->view, thread, at + 1, call)))
+         !(thread > 0 && view_moves(&a->view, thread, at + 1, call) &&
+           !recording_is_within_select(r, at)))
     at += (uint32_t)direction;
   stop_at(a, at,
           is_at_breakpoint(r, is_marked, at) ? "breakpoint"
@@ -193,11 +196,11 @@ static void run_on(struct adapter *a, uint32_t from, int direction, json_int_t t
 
 /* After the last step of a lasso comes the start of its cycle. False for other commands. */
 static bool move(struct adapter *a, const json_t *request, const char *command) {
-  const struct recording *r = a->view.recording;
-  const uint32_t at = a->view.position, before = at > 0 ? at - 1 : 0;
-  const uint32_t after = at < r->n_steps             ? at + 1
-                         : r->cycle_start != TS_NONE ? r->cycle_start
-                                                     : at;
+  struct recording *r = a->view.recording;
+  const uint32_t at = a->view.position, before = a->view.previous;
+  const uint32_t after = at == r->n_steps && r->cycle_start != TS_NONE
+                             ? r->cycle_start
+                             : recording_neighbour(r, at, 1);
   const bool is_step = strcmp(command, "next") == 0 || strcmp(command, "stepIn") == 0;
   const bool is_back = strcmp(command, "stepBack") == 0,
              is_out = strcmp(command, "stepOut") == 0;

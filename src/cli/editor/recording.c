@@ -109,6 +109,38 @@ const struct details *recording_details(struct recording *r, uint32_t position) 
   return r->steps.details;
 }
 
+bool recording_is_folded(struct recording *r, uint32_t position) {
+  const struct remarks *remarks = &r->run->remarks;
+  const uint32_t remark = remarks_from(remarks, position);
+  if (position == 0 || (remark < remarks->n && remarks->at[remark].step == position))
+    return false;
+  const struct search_walk walk = {.trail = &r->run->error->trail,
+                                   .n = position,
+                                   .edge = &r->edge[position],
+                                   .state = recording_state(r, position),
+                                   .before = recording_state(r, position - 1),
+                                   .length = r->edge[position].length,
+                                   .before_length = r->edge[position - 1].length};
+  return details_folds(recording_details(r, position), &walk);
+}
+
+bool recording_is_within_select(struct recording *r, uint32_t position) {
+  if (position == r->n_steps || position == r->cycle_start || !recording_is_folded(r, position))
+    return false;
+  const struct ts_mover *last = recording_mover(r, position),
+                        *next = recording_mover(r, position + 1);
+  return last != NULL && next != NULL && last->component == next->component;
+}
+
+uint32_t recording_neighbour(struct recording *r, uint32_t position, int direction) {
+  if (position == (direction > 0 ? r->n_steps : 0))
+    return position;
+  do
+    position += (uint32_t)direction;
+  while (recording_is_within_select(r, position));
+  return position;
+}
+
 json_t *recording_step_text(struct recording *r, uint32_t position) {
   const struct ts_edge *edge = &r->edge[position];
   r->steps.remarks = r->run->remarks;
@@ -134,10 +166,8 @@ json_t *recording_ending(const struct recording *r) {
 
 json_t *recording_cause(struct recording *r, struct arena *arena) {
   struct why why;
-  const bool is_wanted = r->cycle_start == TS_NONE || ts_notes(r->shape)->weak != NULL;
-  if (is_wanted && why_find(r->run->ts, r->run->error, r->run->loaded->budget, arena, &why))
-    (r->cycle_start == TS_NONE && !why.is_stuck ? why_print : why_print_reordering)(&why,
-                                                                                    &r->steps);
+  if (why_find(r->run->ts, r->run->error, r->run->loaded->budget, arena, &why))
+    why_print_cause(&why, &r->steps);
   return rpc_take_text(r->steps.out, &r->text);
 }
 

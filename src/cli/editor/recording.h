@@ -48,11 +48,19 @@ const struct ts_mover *recording_mover(const struct recording *, uint32_t positi
 /* The statements of that step, until the next call for another one. */
 const struct details *recording_details(struct recording *, uint32_t position);
 
+/* True if the step to a position only counts in a select, and so is not printed. */
+bool recording_is_folded(struct recording *, uint32_t position);
+/* True if the same process then goes on with that select. The debugger does not stop there. */
+bool recording_is_within_select(struct recording *, uint32_t position);
+/* The nearest other position that is not within a select, or this one at an end of the run.
+ * `direction` is 1 or -1. */
+uint32_t recording_neighbour(struct recording *, uint32_t position, int direction);
+
 /* The caller owns these texts: the step to a position, as `cairn trail` prints it; and how the
  * run ends. */
 json_t *recording_step_text(struct recording *, uint32_t position);
 json_t *recording_ending(const struct recording *);
-/* The values behind the error, and the steps that wrote them. */
+/* The explanation of the error, as `cairn trail` prints it after the steps. */
 json_t *recording_cause(struct recording *, struct arena *);
 
 /* The value of an expression over globals and remote references, or else why it has none. */

@@ -4,6 +4,7 @@
 #include "cli/editor/places.h"
 #include "cli/editor/rpc.h"
 
+#include "report/trail/waiters.h"
 #include "ts/describe/value.h"
 
 #include <ctype.h>
@@ -42,11 +43,12 @@ static json_int_t referenced_frame(json_int_t reference) {
 static const struct ts_waiter whole_run = {.process = "run"};
 
 void view_move(struct debug_view *v, uint32_t position) {
-  const struct recording *r = v->recording;
+  struct recording *r = v->recording;
   if (v->arena != NULL)
     arena_close(v->arena);
   v->arena = arena_open_nested(r->run->loaded->arena);
   v->position = position;
+  v->previous = recording_neighbour(r, position, -1);
   ts_explain_waiters(r->run->ts, recording_state(r, position), v->arena, &v->processes);
   if (v->processes.n == 0 || *v->processes.at->process == '\0')
     v->processes = (struct ts_waiters){.n = 1, .at = &whole_run};
@@ -116,23 +118,47 @@ static const struct ts_mover *focused_mover(const struct debug_view *v) {
   return culprit != NULL ? culprit : recording_mover(r, v->position);
 }
 
+/* The reasons of the waiters are only valid there. */
+static bool is_at_deadlock(const struct debug_view *v) {
+  const enum search_error_kind kind = v->recording->run->error->kind;
+  return v->position == v->recording->n_steps &&
+         (kind == SEARCH_DEADLOCK || kind == SEARCH_INVALID_END);
+}
+
+/* The order of the report: processes in the middle of their work, those at the head of their
+ * loops, and those at a valid end. */
+enum rank { RANK_WORKING, RANK_AT_LOOP, RANK_AT_END, RANKS };
+
+static enum rank rank_of(const struct ts_waiter *p) {
+  return !waiters_is_stuck(p) ? RANK_AT_END : p->is_at_loop ? RANK_AT_LOOP : RANK_WORKING;
+}
+
+/* Ids follow the order of the processes, whichever is asked for first. */
+static void assign_ids(struct debug_view *v) {
+  for (uint32_t i = 0; i < v->processes.n; i++)
+    id_of(v, v->processes.at[i].process);
+}
+
 json_int_t view_focus(struct debug_view *v) {
   const struct ts_mover *mover = focused_mover(v);
   const struct ts_waiter *p =
       mover == NULL ? NULL : process_named(v, steps_mover(v->recording->shape, mover));
-  for (uint32_t i = 0; p == NULL && i < v->processes.n; i++)
-    p = v->processes.at[i].is_at_end ? NULL : &v->processes.at[i];
-  json_decref(view_threads(v)); /* assigns the ids, in the order of that list */
-  return id_of(v, (p != NULL ? p : v->processes.at)->process);
+  const struct ts_waiter *first = v->processes.at;
+  for (uint32_t i = 1; i < v->processes.n; i++)
+    if (rank_of(&v->processes.at[i]) < rank_of(first))
+      first = &v->processes.at[i];
+  assign_ids(v);
+  return id_of(v, (p != NULL ? p : first)->process);
 }
 
 json_t *view_threads(struct debug_view *v) {
   json_t *threads = json_array();
-  for (uint32_t i = 0; i < v->processes.n; i++) {
-    const char *name = v->processes.at[i].process;
-    json_array_append_new(
-        threads, json_pack("{sI so}", "id", id_of(v, name), "name", rpc_text("%s", name)));
-  }
+  assign_ids(v);
+  for (enum rank rank = 0; rank < RANKS; rank++)
+    for (const struct ts_waiter *p = v->processes.at; p < v->processes.at + v->processes.n; p++)
+      if (rank == (is_at_deadlock(v) ? rank_of(p) : RANK_WORKING))
+        json_array_append_new(threads, json_pack("{sI so}", "id", id_of(v, p->process), "name",
+                                                 rpc_text("%s", p->process)));
   return json_pack("{so}", "threads", threads);
 }
 
@@ -279,8 +305,7 @@ static void add_variable(json_t *list, const char *name, json_t *value) {
 static void add_change(const struct debug_view *v, struct value_cursor at,
                        const struct value *now, json_t *list) {
   struct value old;
-  if (v->position > 0 && read_value(v, v->position - 1, at, &old) &&
-      value_differs(now, old.state))
+  if (v->position > 0 && read_value(v, v->previous, at, &old) && value_differs(now, old.state))
     add_variable(list, value_label(now->scope, value_name(now).at).at,
                  rpc_text("%s -> %s", value_text(&old).at, value_text(now).at));
 }
@@ -296,14 +321,11 @@ static void add_propositions(const struct debug_view *v, json_t *list) {
                                                   : "false"));
 }
 
-/* The reasons are only valid in a deadlock. */
 static void add_waits(const struct debug_view *v, const struct ts_waiter *p, json_t *list) {
-  const enum search_error_kind kind = v->recording->run->error->kind;
-  if (v->position < v->recording->n_steps || p->has_ended ||
-      (kind != SEARCH_DEADLOCK && kind != SEARCH_INVALID_END))
+  if (!is_at_deadlock(v) || p->has_ended)
     return;
   for (uint32_t i = 0; i < p->n_blocked; i++)
-    if (*p->blocked[i].reason != '\0')
+    if (*p->blocked[i].sentence != '\0')
       add_variable(list, "(waits because)", rpc_text("%s", p->blocked[i].sentence));
 }
 

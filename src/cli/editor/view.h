@@ -14,6 +14,7 @@
 struct debug_view {
   struct recording *recording;
   uint32_t position;
+  uint32_t previous;                   /* where a step back leads */
   json_int_t first_line, first_column; /* 0 or 1, as the client counts */
   bool has_uris;                       /* the client writes paths as URIs */
   json_t *names;                       /* of all threads so far; an id is 1 + an index */

@@ -261,8 +261,8 @@ static void hint_at_unstarted(const struct steps *steps) {
   }
 }
 
-void why_print_reordering(const struct why *why, const struct steps *steps) {
-  if (why != NULL && why->reordering.sentence != NULL)
+static void print_reordering(const struct why *why, const struct steps *steps) {
+  if (why->reordering.sentence != NULL)
     fprintf(steps->out, "%*s%sreordering:%s %s\n", steps->number_width + 2, "",
             style_on(steps->color, STYLE_WARN), style_off(steps->color),
             why->reordering.sentence);
@@ -310,7 +310,7 @@ void why_print_cause(const struct why *why, const struct steps *steps) {
   print_formula(why, steps);
   if (why->named_values != NULL)
     fprintf(steps->out, "%*swhere %s\n", steps_note_indent(steps), "", why->named_values);
-  why_print_reordering(why, steps);
+  print_reordering(why, steps);
   writers_print(&why->writers, steps);
   if (why->lacks_channel)
     fprintf(steps->out, "%*shint: an initialiser creates a channel: chan c = [1] of { byte }\n",

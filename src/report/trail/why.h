@@ -44,9 +44,6 @@ void why_print(const struct why *, const struct steps *);
 void why_print_state(const struct why *, const struct steps *);
 void why_print_cause(const struct why *, const struct steps *);
 
-/* The part of that which names the reordering under weak memory. */
-void why_print_reordering(const struct why *, const struct steps *);
-
 /* Writes the array "stuck", or null. The explanation may be NULL. */
 void why_write_json(const struct why *, struct json *);
 
