@@ -5,6 +5,7 @@ import json
 import os
 import re
 import sys
+from pathlib import Path
 
 from clients import Editor, frame, large, main
 
@@ -492,9 +493,9 @@ def check_lenses_check_and_put_the_results_at_their_lines(t):
     assert e.change("m.pml", COUNTER.replace("LIMIT", "LIMIT + 1")) == [] and len(e.at("codeLens", "m.pml")) == 4
     assert e.check("m.pml") == "violated"
     assert [d[:2] for d in e.shown("m.pml")][:5] == [
+        (10, ERROR),
         (1, INFORMATION),
         (9, INFORMATION),
-        (10, ERROR),
         (11, INFORMATION),
         (9, WARNING),
     ], e.shown("m.pml")
@@ -505,6 +506,44 @@ def check_lenses_check_and_put_the_results_at_their_lines(t):
     assert e.check("m.pml") == "violated" and e.shown("m.pml")[0][:2] == (3, ERROR)
     e.change("m.pml", "byte x = LIMIT +;")
     assert e.check("m.pml") == "rejected"
+    e.end()
+
+
+def check_the_leading_violation_comes_first_with_its_cause(t):
+    e = Editor(t, defines=["BUG"], showsTrails=True)
+    e.open("m.pml", Path(t.source, "tests/faults/inputs/chain-polling-master.pml").read_text())
+    assert e.ask("workspace/executeCommand", command="cairn.check", arguments=[e.uri("m.pml")]) == {
+        "verdict": "violated", "model": e.uri("m.pml"), "trail": str(t.folder / "m.safety.trail")}
+    shown = e.shown("m.pml")
+    assert shown[0][:2] == (44, ERROR) and shown[0][2].split("\n")[1] == "  where v = 2, applied[2] = 0", shown
+    assert [d[2] for d in shown if d[0] == 103][0].endswith("; --fairness weak excludes this run"), shown
+    debug = [x for x in e.at("codeLens", "m.pml") if x["command"]["command"] == "cairn.debug"][0]
+    assert debug["range"]["start"]["line"] == 43 and debug["command"]["arguments"][1].endswith("m.safety.trail")
+    assert "inbox[_pid]?update, v (m.pml:41)" in shown[0][2], shown
+    e.end()
+
+    e = Editor(t)
+    e.open("m.pml", "byte x;\ninit { x = 1; assert(x == 0) }\nltl a { <> (x == 2) }\n")
+    assert e.check("m.pml") == "violated"
+    assert e.shown("m.pml")[1][:2] == (3, WARNING)
+    assert e.shown("m.pml")[1][2].startswith("ltl a undecided: its search ended at this error: assertion")
+
+    e.change("m.pml", "byte x;\nltl a { <> (x == 2) }\nltl b { [] (x == 0) }\ninit { x = 1 }\n")
+    assert e.check("m.pml") == "violated" and [d[0] for d in e.shown("m.pml")][:3] == [3, 1, 2]
+    e.end()
+
+
+def check_a_deadlock_is_shown_at_the_process_in_the_middle_of_its_work(t):
+    e = Editor(t)
+    e.open("m.pml", "chan c = [1] of { byte }; byte x;\nactive [2] proctype Server() { end: do :: c?_ od }\n"
+                    "active proctype Poller() { do :: x == 1 od }\nactive proctype Client() { x = 2; x == 3 }\n")
+    assert e.check("m.pml") == "violated"
+    line, severity, message = e.shown("m.pml")[0]
+    assert (line, severity) == (4, ERROR) and message.split("\n") == [
+        "violated: invalid end state after 1 step (deadlock)",
+        "  Client[3] waits at m.pml:4: x == 3 is false: x is 2",
+        "  Poller[2] waits at m.pml:3: x == 1 is false: x is 2",
+        "  Server[0] and Server[1] wait at a valid end"], message
     e.end()
 
 
@@ -527,7 +566,7 @@ def check_a_check_shows_progress_and_can_be_cancelled(t):
         )
         if by_token:
             e.tell("window/workDoneProgress/cancel", token=create["params"]["token"])
-            assert e.response(request)["result"] == {"verdict": "inconclusive"}
+            assert e.response(request)["result"] == {"verdict": "inconclusive", "model": e.uri("m.pml"), "trail": None}
         else:
             e.tell("$/cancelRequest", id=request)
             assert e.response(request)["error"]["code"] == -32800

@@ -158,6 +158,19 @@ def check_from_a_typing_mistake_to_stepping_backwards(t):
         w.keep("page")
 
 
+def check_f5_replays_the_violation_that_leads(t):
+    """The lasso is found first, so lock.trail is not the assertion's."""
+    chain = Path(t.source, "tests/faults/inputs/chain-polling-master.pml").read_text()
+    with workbench(t, "bool busy;\n#define BUG\n" + chain) as w:
+        w.click(w.find(".codelens-decoration a", "Check lock.pml"))
+        w.find(".notification-toast", "violated: assertion")
+        assert (t.folder / "models/lock.safety.trail").exists()
+        w.press("F5", 116)
+        w.find(".debug-call-stack .monaco-list-row", "node[2] after step")
+        w.find(".zone-widget", "assertion: v == applied")
+        w.keep("leading")
+
+
 def check_an_untrusted_workspace_runs_nothing(t):
     t.file("spy", '#!/bin/sh\ntouch "$0.ran"\n')
     os.chmod(t.folder / "spy", 0o755)

@@ -8,6 +8,14 @@ import { LanguageClient } from "vscode-languageclient/node";
 const run = promisify(execFile);
 const PAGE_BYTES = 256 << 20;
 
+/** The reply to the command cairn.check. `model` is a URI. */
+interface Checked {
+  model: string;
+  trail: string | null;
+}
+
+/** By the path of a model: the trail of the violation that has led its last check. */
+const leadingTrails = new Map<string, string | null>();
 let client: LanguageClient | undefined;
 let watcher: vscode.FileSystemWatcher | undefined;
 let restarting: Promise<void> = Promise.resolve();
@@ -76,6 +84,15 @@ async function startServer(): Promise<void> {
     {
       documentSelector: [{ language: "promela" }, { language: "dve" }],
       initializationOptions: () => ({ ...settings(), showsTrails: true }),
+      middleware: {
+        executeCommand: async (command, words, next): Promise<Checked | undefined> => {
+          const checked = (await next(command, words)) as Checked | undefined;
+          if (checked) {
+            leadingTrails.set(vscode.Uri.parse(checked.model).fsPath, checked.trail);
+          }
+          return checked;
+        },
+      },
       // eslint-disable-next-line @typescript-eslint/no-deprecated -- the server takes pushed settings
       synchronize: { configurationSection: "cairn", fileEvents: watcher },
     },
@@ -115,13 +132,15 @@ async function showPage(model: string, trail: string): Promise<void> {
   panel.webview.html = page.stdout;
 }
 
-/** Without a launch.json, F5 replays the last counterexample of the active model. */
+/** Without a launch.json, F5 replays the counterexample that has led the last check of the active model. */
 function complete(given: vscode.DebugConfiguration): vscode.DebugConfiguration {
   const active = vscode.window.activeTextEditor?.document.uri.fsPath ?? "";
   const model = typeof given.model === "string" ? given.model : active;
   const { dir, name } = path.parse(model);
   const defines = given.simulate === true ? settings().defines.map((define) => `-D${define}`) : [];
-  const defaults = { trail: path.join(dir, `${name}.trail`), arguments: [...defines, ...permissions()] };
+  const base = typeof given.cwd === "string" ? given.cwd : (folder() ?? "");
+  const trail = leadingTrails.get(path.resolve(base, model)) ?? path.join(dir, `${name}.trail`);
+  const defaults = { trail, arguments: [...defines, ...permissions()] };
   return { ...defaults, cwd: folder(), ...given, model: "cwd" in given ? model : shortened(model) };
 }
 

@@ -14,6 +14,7 @@
 #include "base/system/system.h"
 #include "driver/driver.h"
 #include "report/result/profile.h"
+#include "report/trail/why.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -42,11 +43,52 @@ static void set_message(json_t *object, struct capture *c) {
   json_object_set_new(object, "message", rpc_take_text(c->out, &c->text));
 }
 
+/* The lines that a terminal shows below the verdict. */
+static void print_cause(const struct outcome *outcome, FILE *out) {
+  struct steps steps;
+  if (outcome->why == NULL || outcome->replayed == NULL)
+    return;
+  if (steps_open(&steps, outcome->replayed, out, outcome->budget)) {
+    steps.number_width = 0;
+    why_print_cause(outcome->why, &steps);
+  }
+  steps_close(&steps, outcome->budget);
+}
+
+/* Completes the row of a property with what the table on a terminal says about it. */
+static void describe_claim(const struct outcome *outcome, const struct outcome_claim *claim,
+                           json_t *row, struct capture *c) {
+  if (claim->is_undecided)
+    fputs("its search ended at this error: ", c->out);
+  fputs(claim->sentence, c->out);
+  if (claim->is_shown)
+    fputs(outcome_remark(outcome), c->out);
+  else if (claim->error == SEARCH_INVALID_END)
+    fputs(OUTCOME_DEADLOCK, c->out);
+  if (!claim->is_shown && claim->excluded_by != SEARCH_UNFAIR)
+    fprintf(c->out, "; --fairness %s excludes this run",
+            cycle_fairness_name(claim->excluded_by));
+  set_message(row, c);
+  json_object_set_new(row, "undecided", json_boolean(claim->is_undecided));
+}
+
+/* The report names first a process in the middle of its work, if one is stuck. */
+static const struct ts_position *position_of_error(const struct outcome *outcome) {
+  const struct why *why = outcome->why;
+  for (uint32_t i = 0; why != NULL && why->is_stuck && i < why->waiters.n; i++) {
+    const struct ts_waiter *w = &why->waiters.at[i];
+    if (waiters_is_stuck(w) && !w->is_at_loop && w->position.file != NULL)
+      return &w->position;
+  }
+  return outcome_error_position(outcome);
+}
+
 /* The object of `cairn check --json`, without the counterexample and with all numbers as reals.
- * It and the rows of the profile also have a "message", and the error a "file" and a "line". */
+ * It and the rows of the profile also have a "message", and the error a "file", a "line" and a
+ * "cause". The properties say whether they are "undecided". */
 static json_t *findings_report(struct driver *driver) {
   const struct outcome *outcome = driver_result(driver)->outcome;
-  const struct ts_position *at = outcome_error_position(outcome);
+  const struct ts_position *at = position_of_error(outcome);
   struct capture c = {0};
   if ((c.out = open_memstream(&c.text, &c.size)) == NULL)
     return NULL;
@@ -59,6 +101,11 @@ static json_t *findings_report(struct driver *driver) {
   outcome_print_sentence(outcome, c.out);
   fputs(outcome_remark(outcome), c.out);
   set_message(report, &c);
+  print_cause(outcome, c.out);
+  json_object_set_new(rpc_get(report, "error"), "cause", rpc_take_text(c.out, &c.text));
+  for (uint32_t i = 0; i < outcome->n_claims; i++)
+    describe_claim(outcome, &outcome->claim[i], json_array_get(rpc_get(report, "claims"), i),
+                   &c);
   for (size_t i = 0; i < json_array_size(rows); i++) {
     json_t *row = json_array_get(rows, i);
     fprintf(c.out, "%s has ", rpc_string(row, "name", ""));
@@ -80,9 +127,16 @@ static json_t *findings_report(struct driver *driver) {
 static json_t *shortened(const json_t *report, const char *word, const char *sentence) {
   const char *model = rpc_string(report, "model", "");
   const size_t n = (size_t)(source_base_name(model) - model);
-  const char *at = n > 1 ? memmem(sentence, strlen(sentence), model, n) : NULL;
-  return at == NULL ? rpc_text("%s: %s", word, sentence)
-                    : rpc_text("%s: %.*s%s", word, (int)(at - sentence), sentence, at + n);
+  json_t *text = rpc_text("%s: ", word);
+  for (const char *at = sentence; at != NULL;) {
+    const char *folder = n > 1 ? memmem(at, strlen(at), model, n) : NULL;
+    const size_t length = folder == NULL ? strlen(at) : (size_t)(folder - at);
+    json_t *longer = rpc_text("%s%.*s", json_string_value(text), (int)length, at);
+    json_decref(text);
+    text = longer;
+    at = folder == NULL ? NULL : folder + n;
+  }
+  return text;
 }
 
 /* One sentence with the verdict. The caller owns it. */
@@ -130,25 +184,46 @@ static json_t *place_of_claim(const struct query *q, const char *name) {
   return NULL;
 }
 
-/* `row` is a property, or the whole report. The report's error has a position,
- * and belongs to the property with the same trail. */
-static void add_verdict(struct query *q, const json_t *row) {
-  const json_t *report = q->params, *error = rpc_get(report, "error");
+static bool is_failure(const json_t *row) {
   const char *verdict = rpc_string(row, "verdict", "");
-  json_t *trail = rpc_get(row, "trail"),
-         *claim = place_of_claim(q, rpc_string(row, "name", NULL));
-  const bool is_bad = strcmp(verdict, "violated") == 0 || strcmp(verdict, "rejected") == 0;
-  const bool has_line =
-      is_bad && json_equal(trail, rpc_get(report, "trail")) && number_at(error, "line") > 0;
+  return strcmp(verdict, "violated") == 0 || strcmp(verdict, "rejected") == 0;
+}
+
+/* The report's error belongs to the property with the same trail. */
+static bool leads(const json_t *report, const json_t *row) {
+  return is_failure(row) && json_equal(rpc_get(row, "trail"), rpc_get(report, "trail"));
+}
+
+/* The verdict of a row, with the cause on further lines if it leads. */
+static json_t *message_of(const struct query *q, const json_t *row) {
+  const json_t *report = q->params;
+  const char *verdict =
+      json_is_true(rpc_get(row, "undecided")) ? "undecided" : rpc_string(row, "verdict", "");
   const char *what =
       rpc_string(row, "name", NULL) == NULL ? "safety" : rpc_string(row, "what", "");
-  const char *word =
-      row == report || is_bad ? verdict : arena_printf(q->arena, "%s %s", what, verdict);
+  const char *word = row == report || is_failure(row)
+                         ? verdict
+                         : arena_printf(q->arena, "%s %s", what, verdict);
+  const char *cause = leads(report, row) ? rpc_string(report, "error.cause", "") : "";
+  const char *message = rpc_string(row, "message", "");
+  if (*cause != '\0')
+    message = arena_printf(q->arena, "%s\n%.*s", message, (int)strlen(cause) - 1, cause);
+  return shortened(report, word, message);
+}
+
+/* `row` is a property, or the whole report. */
+static void add_verdict(struct query *q, const json_t *row) {
+  const json_t *error = rpc_get(q->params, "error");
+  json_t *trail = rpc_get(row, "trail"),
+         *claim = place_of_claim(q, rpc_string(row, "name", NULL));
+  const bool is_bad = is_failure(row);
+  const bool is_verified = strcmp(rpc_string(row, "verdict", ""), "verified") == 0;
+  const bool has_line = leads(q->params, row) && number_at(error, "line") > 0;
   json_t *location = add(q, has_line ? error : claim,
-                         is_bad                             ? EDITOR_ERROR
-                         : strcmp(verdict, "verified") == 0 ? EDITOR_INFORMATION
-                                                            : EDITOR_WARNING,
-                         shortened(report, word, rpc_string(row, "message", "")));
+                         is_bad        ? EDITOR_ERROR
+                         : is_verified ? EDITOR_INFORMATION
+                                       : EDITOR_WARNING,
+                         message_of(q, row));
   if (is_bad && json_is_string(trail) && json_object_set(location, "trail", trail) == 0)
     json_array_append(q->root->violations, location);
   json_decref(claim);
@@ -164,16 +239,23 @@ static void add_each(struct query *q, const char *list, enum editor_severity sev
   }
 }
 
+/* The violation that leads the report comes first. */
 static void add_all(struct query *q) {
   const json_t *claims = rpc_get(q->params, "claims");
   bool is_shown = false; /* the report's own verdict */
   for (size_t i = 0; i < json_array_size(claims); i++) {
     const json_t *row = json_array_get(claims, i);
-    is_shown |= json_equal(rpc_get(row, "verdict"), rpc_get(q->params, "verdict"));
-    add_verdict(q, row);
+    if (leads(q->params, row))
+      add_verdict(q, row);
+    is_shown |= is_failure(q->params)
+                    ? leads(q->params, row)
+                    : json_equal(rpc_get(row, "verdict"), rpc_get(q->params, "verdict"));
   }
   if (!is_shown)
     add_verdict(q, q->params);
+  for (size_t i = 0; i < json_array_size(claims); i++)
+    if (!leads(q->params, json_array_get(claims, i)))
+      add_verdict(q, json_array_get(claims, i));
   add_each(q, "vacuity.findings", EDITOR_WARNING, "vacuous", "message");
   add_each(q, "unreached", EDITOR_HINT, "unreached", "text");
   add_each(q, "never_possible", EDITOR_HINT, "never possible", "text");
@@ -389,7 +471,9 @@ static void finish(struct checks *c) {
   else if (c->report == NULL)
     workspace_refuse(w, c->id, WORKSPACE_FAILED, "the check ended without a verdict");
   else
-    workspace_reply(w, c->id, json_pack("{sO}", "verdict", rpc_get(c->report, "verdict")));
+    workspace_reply(w, c->id,
+                    json_pack("{sO sO sO?}", "verdict", rpc_get(c->report, "verdict"), "model",
+                              c->uri, "trail", rpc_get(c->report, "trail")));
   rpc_close(&c->from);
   json_t *const value[] = {c->id, c->uri, c->token, c->report};
   for (size_t i = 0; i < sizeof value / sizeof(json_t *); i++)
