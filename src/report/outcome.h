@@ -268,7 +268,7 @@ int outcome_status(const struct outcome *);
 /* One sentence about the error found; false if there is none. */
 bool outcome_error_text(const struct outcome *, char *text, size_t size);
 
-/* Where it occurs; for a deadlock, where the first process waits. NULL if that is unknown. */
+/* Where it occurs; for a deadlock, where the likeliest cause waits. NULL if that is unknown. */
 const struct ts_position *outcome_error_position(const struct outcome *);
 
 /* Why the verdict is inconclusive or rejected, or else NULL. The caller frees the text. */

@@ -62,7 +62,7 @@ export class Choices {
 
   /** Processes in the middle of their work come first. Those at a valid end are folded. */
   private blockedList(waiters: Waiter[]): HTMLElement[] {
-    const stuck = waiters.filter(w => !w.ended && !w.valid_end).sort((a, b) => Number(a.loop_head) - Number(b.loop_head));
+    const stuck = waiters.filter(w => !w.ended && !w.valid_end).sort((a, b) => a.rank - b.rank);
     const idle = waiters.filter(w => !w.ended && w.valid_end), ended = waiters.filter(w => w.ended);
     const about = (some: Waiter[], one: string, several: string): string =>
       `${some.map(w => w.process).join(", ")} ${some.length === 1 ? one : several}`;
@@ -76,7 +76,7 @@ export class Choices {
 
   private blockedItems({ process, waits, left_out }: Waiter): HTMLElement[] {
     const item = (...parts: (Node | string | undefined)[]) => element("li", {}, element("code", {}, `${process}: `), ...parts);
-    if (waits.length + left_out === 0) return [item("has no statement left")];
+    if (waits.length + left_out === 0) return [item("has no statement that can ever be executed")];
     const items = waits.map(wait => item(element("code", {}, wait.statement), " ", this.editor.link(wait),
       element("div", { className: "note" }, wait.because || "another step takes precedence")));
     return left_out > 0 ? [...items, item(`${left_out} more statements, which may be blocked`)] : items;

@@ -59,7 +59,7 @@ export interface Waiter {
   process: string;
   ended: boolean;
   valid_end: boolean;
-  loop_head: boolean;
+  rank: number;
   waits: (Place & { statement: string; because: string })[];
   left_out: number;
 }

@@ -72,23 +72,12 @@ static void describe_claim(const struct outcome *outcome, const struct outcome_c
   json_object_set_new(row, "undecided", json_boolean(claim->is_undecided));
 }
 
-/* The report names first a process in the middle of its work, if one is stuck. */
-static const struct ts_position *position_of_error(const struct outcome *outcome) {
-  const struct why *why = outcome->why;
-  for (uint32_t i = 0; why != NULL && why->is_stuck && i < why->waiters.n; i++) {
-    const struct ts_waiter *w = &why->waiters.at[i];
-    if (waiters_is_stuck(w) && !w->is_at_loop && w->position.file != NULL)
-      return &w->position;
-  }
-  return outcome_error_position(outcome);
-}
-
 /* The object of `cairn check --json`, without the counterexample and with all numbers as reals.
  * It and the rows of the profile also have a "message", and the error a "file", a "line" and a
  * "cause". The properties say whether they are "undecided". */
 static json_t *findings_report(struct driver *driver) {
   const struct outcome *outcome = driver_result(driver)->outcome;
-  const struct ts_position *at = position_of_error(outcome);
+  const struct ts_position *at = outcome_error_position(outcome);
   struct capture c = {0};
   if ((c.out = open_memstream(&c.text, &c.size)) == NULL)
     return NULL;

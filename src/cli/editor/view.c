@@ -125,14 +125,6 @@ static bool is_at_deadlock(const struct debug_view *v) {
          (kind == SEARCH_DEADLOCK || kind == SEARCH_INVALID_END);
 }
 
-/* The order of the report: processes in the middle of their work, those at the head of their
- * loops, and those at a valid end. */
-enum rank { RANK_WORKING, RANK_AT_LOOP, RANK_AT_END, RANKS };
-
-static enum rank rank_of(const struct ts_waiter *p) {
-  return !waiters_is_stuck(p) ? RANK_AT_END : p->is_at_loop ? RANK_AT_LOOP : RANK_WORKING;
-}
-
 /* Ids follow the order of the processes, whichever is asked for first. */
 static void assign_ids(struct debug_view *v) {
   for (uint32_t i = 0; i < v->processes.n; i++)
@@ -145,7 +137,7 @@ json_int_t view_focus(struct debug_view *v) {
       mover == NULL ? NULL : process_named(v, steps_mover(v->recording->shape, mover));
   const struct ts_waiter *first = v->processes.at;
   for (uint32_t i = 1; i < v->processes.n; i++)
-    if (rank_of(&v->processes.at[i]) < rank_of(first))
+    if (waiters_rank(&v->processes.at[i]) < waiters_rank(first))
       first = &v->processes.at[i];
   assign_ids(v);
   return id_of(v, (p != NULL ? p : first)->process);
@@ -154,9 +146,9 @@ json_int_t view_focus(struct debug_view *v) {
 json_t *view_threads(struct debug_view *v) {
   json_t *threads = json_array();
   assign_ids(v);
-  for (enum rank rank = 0; rank < RANKS; rank++)
+  for (enum waiters_rank rank = 0; rank < WAITERS_RANKS; rank++)
     for (const struct ts_waiter *p = v->processes.at; p < v->processes.at + v->processes.n; p++)
-      if (rank == (is_at_deadlock(v) ? rank_of(p) : RANK_WORKING))
+      if (rank == (is_at_deadlock(v) ? waiters_rank(p) : 0))
         json_array_append_new(threads, json_pack("{sI so}", "id", id_of(v, p->process), "name",
                                                  rpc_text("%s", p->process)));
   return json_pack("{so}", "threads", threads);

@@ -146,12 +146,16 @@ static void add_parts(const struct outcome *run, struct parts p, const char *dea
     add_item(list, "model errors");
 }
 
+/* NULL if no search has looked for them. */
+static const char *name_of_deadlocks(const struct outcome *run) {
+  if (run->ends_are_errors)
+    return run->system->has_end_states ? "deadlocks (invalid end states)" : "deadlocks";
+  return has_safety_search(run) ? OUTCOME_SAFETY_TITLE : NULL;
+}
+
 /* Prints the lines "checked" and "looked for", each if it has an item. */
 static void print_checked(const struct outcome *run, FILE *out) {
-  const char *deadlocks = !run->ends_are_errors
-                              ? has_safety_search(run) ? OUTCOME_SAFETY_TITLE : NULL
-                          : run->system->has_end_states ? "deadlocks (invalid end states)"
-                                                        : "deadlocks";
+  const char *deadlocks = name_of_deadlocks(run);
   const struct parts decided = ended_early(run) ? (struct parts){0} : decided_parts(run);
   struct list checked = {out, "checked     ", 0}, open = {out, "looked for  ", 0};
   add_parts(run, decided, deadlocks, &checked);

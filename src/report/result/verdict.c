@@ -230,9 +230,14 @@ const struct ts_position *outcome_error_position(const struct outcome *run) {
     at = &run->shape->fault[error->index].position;
   else if (error->kind == SEARCH_ASSERTION && error->index < run->shape->n_properties)
     at = &run->shape->property[error->index].position;
-  for (uint32_t i = 0; at == NULL && run->why != NULL && i < run->why->waiters.n; i++)
-    if (run->why->is_stuck && !run->why->waiters.at[i].is_at_end)
-      at = &run->why->waiters.at[i].position;
+  enum waiters_rank best = WAITERS_IDLE;
+  for (uint32_t i = 0; run->why != NULL && i < run->why->waiters.n; i++) {
+    const struct ts_waiter *w = &run->why->waiters.at[i];
+    if (waiters_rank(w) < best) {
+      best = waiters_rank(w);
+      at = &w->position;
+    }
+  }
   return at != NULL && at->file != NULL ? at : NULL;
 }
 

@@ -231,20 +231,19 @@ static void print_alone(const struct ts_waiters *all, const struct ts_waiter *w,
   print_group(all, &(struct group){.first = w}, steps, indent);
 }
 
-/* Stuck processes by how likely they are the cause, and not its result. */
-enum suspicion { UNEXPECTED_MESSAGE, MIDWAY, AT_LOOP_HEAD, SUSPICIONS };
-
-static enum suspicion suspicion_of(const struct ts_waiter *w) {
+enum waiters_rank waiters_rank(const struct ts_waiter *w) {
+  if (!waiters_is_stuck(w))
+    return WAITERS_IDLE;
   for (uint32_t i = 0; i < w->n_blocked; i++)
     if (w->blocked[i].is_mismatch)
-      return UNEXPECTED_MESSAGE;
-  return w->is_at_loop ? AT_LOOP_HEAD : MIDWAY;
+      return WAITERS_UNEXPECTED_MESSAGE;
+  return w->is_at_loop ? WAITERS_AT_LOOP_HEAD : WAITERS_MIDWAY;
 }
 
 void waiters_print_stuck(const struct ts_waiters *all, const struct steps *steps, int indent) {
-  for (enum suspicion suspicion = 0; suspicion < SUSPICIONS; suspicion++)
+  for (enum waiters_rank rank = 0; rank < WAITERS_IDLE; rank++)
     for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++) {
-      if (!waiters_is_stuck(w) || suspicion_of(w) != suspicion)
+      if (waiters_rank(w) != rank)
         continue;
       if (steps->is_unfolded) {
         print_alone(all, w, steps, indent);
@@ -306,7 +305,7 @@ void waiters_write_json(const struct ts_waiters *waiters, struct json *json, con
     json_put_string(json, "label", w->label);
     json_put_bool(json, "valid_end", w->is_at_end);
     json_put_bool(json, "ended", w->has_ended);
-    json_put_bool(json, "loop_head", w->is_at_loop);
+    json_put_unsigned(json, "rank", waiters_rank(w));
     json_put_string(json, "like",
                     first_alike(waiters, w) == w ? NULL : first_alike(waiters, w)->process);
     json_open_array(json, "waits", false);

@@ -19,6 +19,16 @@ struct waiters_removed {
 void waiters_print_idle(const struct ts_waiters *, const struct waiters_removed *,
                         const struct steps *, int indent);
 
+/* Waiters by how likely they are the cause of the error, and not its result. */
+enum waiters_rank {
+  WAITERS_UNEXPECTED_MESSAGE,
+  WAITERS_MIDWAY,
+  WAITERS_AT_LOOP_HEAD,
+  WAITERS_IDLE,
+  WAITERS_RANKS
+};
+enum waiters_rank waiters_rank(const struct ts_waiter *);
+
 static inline bool waiters_is_stuck(const struct ts_waiter *w) {
   return !w->is_at_end && !w->has_ended;
 }

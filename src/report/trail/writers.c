@@ -168,19 +168,23 @@ static void print_unwritten(const struct writers *list, int indent, FILE *out) {
     fputs(n == 1 ? " has its initial value\n" : " have their initial values\n", out);
 }
 
-/* Two processes that write one variable in turn are often the cause. */
-static void print_earlier(const struct ts_shape *shape, const struct last_write *w, int indent,
-                          FILE *out) {
-  if (w->earlier_step > 0 && w->earlier_process != NULL && w->mover != NULL &&
-      strcmp(w->earlier_process, steps_mover(shape, w->mover)) != 0)
-    fprintf(out, "%*sbefore that, %s changed it in step %u\n", indent, "", w->earlier_process,
-            w->earlier_step);
+/* Two processes that write one variable in turn are often the cause. Returns the step that it
+ * has named, which the next call does not repeat. */
+static uint32_t print_earlier(const struct last_write *w, uint32_t named,
+                              const struct steps *steps) {
+  if (w->earlier_step == 0 || w->earlier_step == named || w->earlier_process == NULL ||
+      w->mover == NULL ||
+      strcmp(w->earlier_process, steps_mover(steps->ts->shape, w->mover)) == 0)
+    return named;
+  fprintf(steps->out, "%*sbefore that, %s changed it in step %u\n",
+          steps_note_indent(steps) + 2, "", w->earlier_process, w->earlier_step);
+  return w->earlier_step;
 }
 
 void writers_print(const struct writers *list, const struct steps *steps) {
   const struct ts_shape *shape = list->shape;
   const int indent = steps_note_indent(steps);
-  uint32_t n_earlier = 0;
+  uint32_t n_earlier = 0, named = 0;
   if (list->is_claim)
     fprintf(steps->out, "%*sthe claim reads the state before this step:\n", indent, "");
   for (uint32_t i = 0; i < list->n; i++) {
@@ -202,7 +206,7 @@ void writers_print(const struct writers *list, const struct steps *steps) {
       fputc(')', steps->out);
     }
     fputs(w->only_changes ? ", and has not changed since\n" : "\n", steps->out);
-    print_earlier(shape, w, indent + 2, steps->out);
+    named = print_earlier(w, named, steps);
   }
   if (n_earlier > 0)
     fprintf(steps->out, "%*s… and %u more; --json lists them\n", indent, "", n_earlier);
