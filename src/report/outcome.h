@@ -337,7 +337,8 @@ struct outcome outcome_for_stats(const struct outcome *);
 void outcome_print_stats(const struct outcome *, bool all, FILE *);
 /* After a limit: what to try, the most promising first. */
 void outcome_print_advice(const struct outcome *, FILE *);
-/* After a long lasso that the plan has found: how to look for a shorter one. */
+/* After a long lasso that the plan has found: how to look for a shorter one, which needs a
+ * search without fairness. */
 void outcome_print_lasso_hint(const struct outcome *, int indent, FILE *);
 /* The properties that were checked, and those that were not, with the options that check
  * them. */

@@ -179,8 +179,27 @@ def check_a_counter_with_a_visible_bound_is_not_growing(t):
     assert advice_of(t, "m.pml", "--max-states", "3000").startswith("lower the model's bound on n ")
     for step in ["n >= 0 -> n++; c!n", "n < 1000000 -> n = n - 2; c!n", "n < 5 -> n++ :: n++; c!n", "n < 5 || n > 0 -> n++; c!n",
                  "n <= copy -> n++; c!n", "n < copy + 2 -> n++; c!n", "n - copy < 2 -> n++; c!n",
-                 "i = n; i++; n = i; i = 0; c!n"]:
+                 "i = n; i++; n = i; i = 0; c!n", "if :: n == 0 :: else fi; n++; c!n", "for (i : 1 .. 3) { n++; c!n }"]:
         assert trends(step) == {"n": "growing", "copy": "growing"}, step
+
+
+def check_a_loop_or_a_clause_bounds_a_counter(t):
+    for body, trend in [("{ do :: i < 1000000 -> i++; n++ :: else -> break od }", "spreading"),
+                        ("{ for (i : 1 .. 1000000) { n++ } }", "spreading"),
+                        ("provided (n < 1000000) { do :: n++ od }", "spreading"),
+                        ("{ do :: i < 1000000 -> i++ :: n++ od }", "growing"),
+                        ("{ do :: a[0] < 3 -> a[1]++; n = a[1] od }", "growing")]:
+        model = t.file("m.pml", f"int n, i, a[2]; active proctype p() {body}")
+        rows = t.check(model, "--plan", "none", "--max-states", "30000", status=3)["profile"]["rows"]
+        assert [r["trend"] for r in rows if r["name"] == "n"] == [trend], (body, rows)
+
+
+@large
+def check_a_loop_that_polls_is_no_part_of_a_handler(t):
+    lines = (SERVERS % "").split("\n")
+    lines[6] += " do :: total < 100 -> break :: else -> skip od;"
+    advice = advice_of(t, t.file("m.pml", "\n".join(lines)), "--plan", "none", "--max-states", "1500000")
+    assert "at lines 8-9 (server)" in advice, advice
 
 
 def check_a_small_search_is_counted_exactly(t):

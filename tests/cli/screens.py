@@ -3,7 +3,7 @@
 
     screens.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 
-tests/screens/NAME.txt has a command and the screen from its verdict on. With CAIRN_RENEW=1, the test rewrites the
+tests/screens/NAME.txt has a command and the screen from its verdict on. With CAIRN_UPDATE=1, the test rewrites the
 screens; read the difference before you commit it.
 """
 
@@ -61,7 +61,7 @@ def check_the_stored_screens(t):
         for trail in t.folder.glob("*.trail"):
             trail.unlink()
         shown = without_figures(screen(t, *shlex.split(command.removeprefix("$ cairn check "))))
-        if os.environ.get("CAIRN_RENEW"):
+        if os.environ.get("CAIRN_UPDATE"):
             file.write_text(f"{command}\n{shown}")
         else:
             differences += difflib.unified_diff(expected.splitlines(), shown.splitlines(), file.name, lineterm="")
@@ -104,7 +104,8 @@ def check_a_quick_check_announces_no_violation_early(t):
 
 def check_a_long_lasso_gets_a_hint(t):
     t.file("m.pml", "short n; active proctype p() { do :: n = (n + 1) % LAST od }\nltl { <> (n < 0) }\n")
-    for more, has_hint in [(["-DLAST=2000"], True), (["-DLAST=20"], False), (["-DLAST=2000", "--order", "bfs"], False)]:
+    for more, has_hint in [(["-DLAST=2000"], True), (["-DLAST=20"], False), (["-DLAST=2000", "--order", "bfs"], False),
+                           (["-DLAST=2000", "--fairness", "weak"], False)]:
         assert ("hint: --order bfs" in t.run("check", "m.pml", *more, status=1).stdout) == has_hint, more
 
 

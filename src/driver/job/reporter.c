@@ -81,7 +81,7 @@ void reporter_announce(struct reporter *r) {
   if (r->stop->has_failed_fast || plan->tests_guesses || !tasks->has_news)
     return;
   const uint32_t left = tasks_count_open(tasks);
-  if (left == 0 || (r->client.terminal != NULL && plan->is_automatic &&
+  if (left == 0 || (!SYSTEM_IS_BROWSER && r->client.terminal != NULL && plan->is_automatic &&
                     clock_now() < r->stop->began + ANNOUNCE_SECONDS))
     return;
   tasks->has_news = false;

@@ -4,7 +4,8 @@
  * is one that counts, reaches it, and is not fed by an earlier one. This ignores control flow.
  *
  * A second pass leaves out the arithmetic that the model visibly limits: a remainder, a mask,
- * and a step such as x + 1 that cannot be repeated without passing a test or a reset of x. A
+ * and a step such as x + 1 that cannot be repeated without passing a test or a reset of x, or a
+ * limited step of the loop's own counter. A
  * variable is *bounded* if it then has no counter any more. That is no proof, and nothing here
  * affects a verdict.
  */
@@ -105,17 +106,27 @@ static bool is_beyond_type(const struct step *s, const struct ir_expr *limit,
                                                           : limit->value - slack < range.low);
 }
 
-/* True if comparing `side` with `limit`, with these outcomes, holds the step back. */
+/* False also for another element of the same array, if both indices are constants. */
+static bool is_moved(const struct flows *f, const struct step *s, const struct ir_expr *e) {
+  const struct ir_expr *own = s->variable;
+  return entry_of(f, e) == s->entry &&
+         !(e->kind == IR_ELEMENT && own->kind == IR_ELEMENT && e->a->kind == IR_CONST &&
+           own->a->kind == IR_CONST && e->a->value != own->a->value);
+}
+
+/* True if comparing `side` with `limit`, with these outcomes, holds the step back. `!=` does,
+ * so
+ * `==` must not: the two together let every value pass. */
 static bool compares(const struct flows *f, struct step *s, const struct ir_expr *side,
                      const struct ir_expr *limit, unsigned outcomes) {
   const bool is_sum = side->kind == IR_ADD || side->kind == IR_SUB;
   const bool is_inclusive = (outcomes & IR_EQUAL) != 0;
-  const bool is_named = is_sum ? entry_of(f, side->a) == s->entry ||
-                                     (side->kind == IR_ADD && entry_of(f, side->b) == s->entry)
-                               : entry_of(f, side) == s->entry;
+  const bool is_named =
+      is_sum ? is_moved(f, s, side->a) || (side->kind == IR_ADD && is_moved(f, s, side->b))
+             : is_moved(f, s, side);
   const bool stops = outcomes == (IR_LESS | IR_GREATER)
                          ? limit->kind == IR_CONST
-                         : (outcomes & ~(s->behind | IR_EQUAL)) == 0;
+                         : (outcomes & ~(unsigned)IR_EQUAL) == s->behind;
   if (!is_named || !stops || is_beyond_type(s, limit, is_inclusive))
     return false;
   unite(&s->limits, origins_of(f, limit), is_inclusive && !s->is_of_for);
@@ -171,16 +182,17 @@ static void enqueue(struct flows *f, uint32_t location, uint32_t *n) {
 }
 
 /* True if each path that repeats the edge holds the step back. One may also begin in a new
- * instance. */
-static bool is_limited(struct flows *f, struct step *s, const struct ir_edge *edge) {
+ * instance, and at the start of the process if the variable `is_fed` from elsewhere. */
+static bool is_limited(struct flows *f, struct step *s, const struct ir_edge *edge,
+                       bool is_fed) {
   const struct edge_index *g = f->graph;
   const struct ir_process *p = g->process;
   uint32_t n = 0;
-  if (holds_back(f, s, edge))
+  if (holds_back(f, s, edge) || tests(f, s, p->provided, true))
     return true;
   f->stamp++;
   enqueue(f, edge->to, &n);
-  if (!is_unfed(f, s) || p->max_instances >= IR_MAX_LIVE)
+  if (is_fed || p->max_instances >= IR_MAX_LIVE)
     enqueue(f, p->initial, &n);
   for (uint32_t k = 0; k < n; k++) {
     const uint32_t at = g->queue[k];
@@ -191,6 +203,69 @@ static bool is_limited(struct flows *f, struct step *s, const struct ir_edge *ed
         enqueue(f, p->edge[g->edge[i]].to, &n);
   }
   return true;
+}
+
+/* True if a path leads from one location to another without the edge `avoided`, which may be
+ * NULL; and if the work is used up. */
+static bool leads_to(struct flows *f, uint32_t from, uint32_t to,
+                     const struct ir_edge *avoided) {
+  const struct edge_index *g = f->graph;
+  uint32_t n = 0;
+  f->stamp++;
+  enqueue(f, from, &n);
+  for (uint32_t k = 0; k < n; k++) {
+    if (g->queue[k] == to || f->work > MAX_WORK)
+      return true;
+    for (uint32_t i = g->first[g->queue[k]]; i < g->first[g->queue[k] + 1]; i++, f->work++)
+      if (&g->process->edge[g->edge[i]] != avoided)
+        enqueue(f, g->process->edge[g->edge[i]].to, &n);
+  }
+  return false;
+}
+
+/* True if an edge of the loop around `count`, other than that, assigns the variable. */
+static bool is_reset_in_loop(struct flows *f, const struct ir_edge *count,
+                             const struct origins *entry) {
+  const struct ir_process *p = f->graph->process;
+  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++, f->work++)
+    for (uint32_t i = 0; e != count && i < e->n_effects; i++)
+      if (e->effect[i].kind == IR_ASSIGN && entry_of(f, e->effect[i].target) == entry &&
+          leads_to(f, count->to, e->from, NULL) && leads_to(f, e->to, count->from, NULL))
+        return true;
+  return false;
+}
+
+/* True if the effect of `count` is a limited step of a counter that each repetition of `edge`
+ * takes too. */
+static bool paces(struct flows *f, const struct ir_edge *count, const struct ir_effect *x,
+                  const struct ir_edge *edge, struct step *s) {
+  const struct ir_expr *value = x->value;
+  if (x->kind != IR_ASSIGN || x->target->kind != IR_VARIABLE ||
+      (value->kind != IR_ADD && value->kind != IR_SUB) || value->b->kind != IR_CONST ||
+      value->b->value <= 0)
+    return false;
+  struct step own = {.variable = x->target,
+                     .entry = entry_of(f, x->target),
+                     .behind = value->kind == IR_ADD ? IR_LESS : IR_GREATER};
+  if (own.entry == NULL || own.entry == s->entry ||
+      entry_of(f, ir_as_written(value->a)) != own.entry ||
+      (count != edge && leads_to(f, edge->to, edge->from, count)) ||
+      is_reset_in_loop(f, count, own.entry) || !is_limited(f, &own, count, false))
+    return false;
+  unite(&s->limits, own.limits, true);
+  return true;
+}
+
+/* True if the edge lies in a loop that runs only a limited number of times in all. */
+static bool is_in_counted_loop(struct flows *f, struct step *s, const struct ir_edge *edge) {
+  const struct ir_process *p = f->graph->process;
+  if (!is_unfed(f, s) || p->max_instances >= IR_MAX_LIVE)
+    return false;
+  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges && f->work <= MAX_WORK; e++)
+    for (uint32_t i = 0; i < e->n_effects; i++)
+      if (paces(f, e, &e->effect[i], edge, s))
+        return true;
+  return false;
 }
 
 /* The origins of a value that the edge assigns. If it is a branch of the conditional expression
@@ -214,7 +289,8 @@ static struct origins limited_origins(struct flows *f, const struct ir_edge *edg
                    .behind = falls ? IR_GREATER : IR_LESS,
                    .is_of_for = edge->role == TS_BOOKKEEPING};
   if (s.entry == NULL || moved->kind == IR_FOREIGN ||
-      !((choice != NULL && tests(f, &s, choice->a, e == choice->b)) || is_limited(f, &s, edge)))
+      !((choice != NULL && tests(f, &s, choice->a, e == choice->b)) ||
+        is_limited(f, &s, edge, !is_unfed(f, &s)) || is_in_counted_loop(f, &s, edge)))
     return plain;
   unite(&s.limits, *s.entry, false);
   unite(&s.limits, origins_of(f, by), true);

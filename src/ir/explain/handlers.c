@@ -1,9 +1,9 @@
 /* handlers.c - divides the loops of a template into handlers. See handlers.h.
  *
  * A process *rests* outside loops, at the head of an outermost loop, at a valid end, and where
- * it may wait for another process. The other locations are *inner* ones. A handler is a set of
- * inner locations that edges connect, with the statements that enter and leave them. Nothing
- * here affects a verdict.
+ * it may wait for another process, also by polling. The other locations are *inner* ones. A
+ * handler is a set of inner locations that edges connect, with the statements that enter and
+ * leave them. Nothing here affects a verdict.
  */
 #include "ir/explain/handlers.h"
 
@@ -16,7 +16,7 @@
 #include <string.h>
 
 /* The marks of a location. */
-enum { ON_CYCLE = 1, RESTS = 2, IS_INTERRUPTIBLE = 4 };
+enum { ON_CYCLE = 1, RESTS = 2, IS_INTERRUPTIBLE = 4, POLLS = 8 };
 
 static uint64_t first_of(const void *graph, uint64_t location) {
   return ((const struct edge_index *)graph)->first[location];
@@ -27,22 +27,33 @@ static uint64_t to_of(const void *graph, uint64_t arc) {
   return g->process->edge[g->edge[arc]].to;
 }
 
+/* The strongly connected component of each location, in memory of the budget; NULL if that is
+ * exhausted. */
+static uint64_t *find_components(struct edge_index *g,
+                                 uint64_t (*target)(const void *, uint64_t)) {
+  const uint32_t n = g->process->n_locations;
+  uint64_t *part = budget_alloc(g->budget, BUDGET_OTHER, n * sizeof *part);
+  struct scc_cut cut = {g->budget, n, part, 1, g, first_of, target};
+  for (uint32_t i = 0; part != NULL && i < n; i++)
+    part[i] = 1;
+  if (part == NULL || cut_into_sccs(&cut, 1))
+    return part;
+  budget_free(g->budget, BUDGET_OTHER, part, n * sizeof *part);
+  return NULL;
+}
+
 /* An outermost loop is a strongly connected component, and its head is where it is entered. */
 static bool mark_loops(struct edge_index *g) {
   const struct ir_process *p = g->process;
-  const size_t bytes = p->n_locations * sizeof(uint64_t);
-  uint64_t *part = budget_alloc(g->budget, BUDGET_OTHER, bytes);
-  struct scc_cut cut = {g->budget, p->n_locations, part, 1, g, first_of, to_of};
-  for (uint32_t i = 0; part != NULL && i < p->n_locations; i++)
-    part[i] = 1;
-  const bool fine = part != NULL && cut_into_sccs(&cut, 1);
+  uint64_t *part = find_components(g, to_of);
+  const bool fine = part != NULL;
   g->mark[p->initial] |= RESTS;
   for (uint32_t i = 0; fine && i < p->n_edges; i++) {
     const struct ir_edge *e = ir_original_edge(p, i);
     g->mark[e->to] |= part[e->from] == part[e->to] ? ON_CYCLE : RESTS;
     g->mark[e->to] |= atomic_continues(p, e) ? 0 : IS_INTERRUPTIBLE;
   }
-  budget_free(g->budget, BUDGET_OTHER, part, bytes);
+  budget_free(g->budget, BUDGET_OTHER, part, p->n_locations * sizeof *part);
   return fine;
 }
 
@@ -80,6 +91,41 @@ static bool is_inner(const struct edge_index *g, uint32_t location) {
   return (g->mark[location] & (ON_CYCLE | RESTS)) == ON_CYCLE;
 }
 
+/* True for an edge between inner locations that moves no loop towards its end: it has no
+ * message, and assigns neither a sum, nor a local variable from other locals. */
+static bool may_poll(const struct edge_index *g, uint32_t edge) {
+  const struct ir_edge *e = ir_original_edge(g->process, edge);
+  for (const struct ir_effect *x = e->effect; x < e->effect + e->n_effects; x++)
+    if (x->kind == IR_ASSIGN &&
+        (x->value->kind == IR_ADD || x->value->kind == IR_SUB ||
+         (!is_shared(x->target, NULL) && !ir_any_subexpr(x->value, is_shared, NULL))))
+      return false;
+  return e->operation == NULL && is_inner(g, e->from) && is_inner(g, e->to);
+}
+
+/* Any other edge leads nowhere. */
+static uint64_t polling_to_of(const void *graph, uint64_t arc) {
+  const struct edge_index *g = graph;
+  const struct ir_edge *e = &g->process->edge[g->edge[arc]];
+  return may_poll(g, g->edge[arc]) ? e->to : e->from;
+}
+
+/* A cycle of such edges waits for another process, so an atomic sequence would never leave it.
+ */
+static bool mark_polling(struct edge_index *g) {
+  const struct ir_process *p = g->process;
+  uint64_t *part = find_components(g, polling_to_of);
+  if (part == NULL)
+    return false;
+  for (uint32_t i = 0; i < p->n_edges; i++)
+    if (may_poll(g, i) && part[p->edge[i].from] == part[p->edge[i].to])
+      g->mark[p->edge[i].from] |= POLLS;
+  for (uint32_t i = 0; i < p->n_locations; i++)
+    g->mark[i] |= g->mark[i] & POLLS ? RESTS : 0;
+  budget_free(g->budget, BUDGET_OTHER, part, p->n_locations * sizeof *part);
+  return true;
+}
+
 /* The locations of a handler form a tree, whose root stands for it. */
 static uint32_t root_of(struct ts_handler *at, uint32_t location) {
   while (at[location].root != location)
@@ -112,7 +158,7 @@ static void join_locations(const struct edge_index *g, struct ts_handler *at) {
   }
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_edge *e = ir_original_edge(p, i);
-    if (is_inner(g, e->from) || is_inner(g, e->to))
+    if (is_inner(g, e->from) || (is_inner(g, e->to) && !(g->mark[e->from] & POLLS)))
       add_line(&at[root_of(at, is_inner(g, e->from) ? e->from : e->to)], e);
   }
   for (uint32_t i = 0; i < p->n_locations; i++)
@@ -132,11 +178,12 @@ bool handlers_find(const struct ts_explain *x, const char *type, struct ts_handl
   if (i == m->n_processes || !m->has_instances || m->weak != NULL)
     return false;
   struct edge_index g;
-  const bool fine = edge_index_open(&g, m->process[i], budget) && mark_loops(&g);
-  if (fine) {
+  bool fine = edge_index_open(&g, m->process[i], budget) && mark_loops(&g);
+  if (fine)
     mark_waits(&g, m);
+  fine = fine && mark_polling(&g);
+  if (fine)
     join_locations(&g, at);
-  }
   edge_index_close(&g);
   return fine;
 }

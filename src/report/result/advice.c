@@ -349,7 +349,7 @@ void outcome_print_lasso_hint(const struct outcome *run, int indent, FILE *out) 
   enum { LONG_LASSO = 1000 }; /* steps */
   const struct search_error *error = &run->result->error;
   if ((error->kind == SEARCH_ACCEPTANCE || error->kind == SEARCH_NONPROGRESS) &&
-      error->trail.n_events > LONG_LASSO && run->plan != NULL && !run->plan->is_shortest &&
-      strcmp(run->plan->order, "bfs") != 0)
+      error->trail.n_events > LONG_LASSO && outcome_fairness(run) == SEARCH_UNFAIR &&
+      run->plan != NULL && !run->plan->is_shortest && strcmp(run->plan->order, "bfs") != 0)
     fprintf(out, "%*shint: --order bfs may find a shorter run\n", indent, "");
 }

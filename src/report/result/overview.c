@@ -80,7 +80,8 @@ static void print_proof(const struct outcome *run, const struct outcome_claim *c
       (*c->caveats != '\0' || *audit_summary_caveat(&run->audit) != '\0'))
     fputs("with caveats (see --details): ", out);
   if (is_vacuous(run, c))
-    fputs(run->vacuity.fails ? "vacuously, so --fail-vacuous fails: " : "vacuously: ", out);
+    fprintf(out, "%svacuously%s: ", c->name == NULL ? "in part " : "",
+            run->vacuity.fails ? ", so --fail-vacuous fails" : "");
   if (c->name == NULL)
     outcome_print_safety(run, out);
   else

@@ -120,13 +120,14 @@ static bool print_list(const struct outcome *run, enum unreached_kind kind,
                    .form = form};
   struct count all = {.notes = l.notes};
   unreached_each(run, kind, count_statement, &all);
+  const bool lists_all =
+      form == OUTCOME_ALL_UNREACHED || (form == OUTCOME_FEW_UNREACHED && all.n <= FEW_LINES);
   if (form == OUTCOME_FEW_UNREACHED && all.n > 0)
     fprintf(out, "%s %s %s%s\n", number_grouped(all.n).at,
             all.n == 1 ? "statement is" : "statements are", l.heading,
-            all.n == 1 ? "" : ", beginning with");
-  unreached_each(run,
-                 kind == UNREACHED && form != OUTCOME_ALL_UNREACHED ? UNREACHED_FIRST : kind,
-                 add_statement, &l);
+            all.n <= FEW_LINES ? "" : ", among them");
+  unreached_each(run, kind == UNREACHED && !lists_all ? UNREACHED_FIRST : kind, add_statement,
+                 &l);
   print_pending(&l);
   if (form != OUTCOME_FEW_UNREACHED && all.n > l.n_shown)
     fprintf(out, "%s%s more %s %s; --details lists all\n", l.process == NULL ? "\n" : "",

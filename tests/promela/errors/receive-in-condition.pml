@@ -10,3 +10,4 @@ active proctype server() {
   od
 }
 ltl arrives { <> (jobs?1) }
+active proctype either() { byte job; if :: job > 0 || jobs?job fi }

@@ -108,12 +108,17 @@ static void hint_poll(struct promela_parser *p) {
   if (promela_in_claim(p))
     promela_hint(p, "a receive is no condition; test for the message with the poll %s[%s]",
                  head, fields);
+  else if (promela_at(p, PROMELA_T_OR) ||
+           (begin > 0 && p->log.at[begin - 1].kind == PROMELA_T_OR))
+    promela_hint(p,
+                 "a receive is no condition; give it an option of its own: if :: %s%s :: … fi",
+                 head, fields);
   else
     promela_hint(
         p,
         "a receive is no condition; on a buffered channel, poll first and then receive: "
-        "atomic { … && %s[%s] -> %s%s }",
-        head, fields, head, fields);
+        "atomic { … && %s[%s] -> %s%s }; on a rendezvous channel, write … -> %s%s",
+        head, fields, head, fields, head, fields);
 }
 
 bool promela_hint_on_question(struct promela_parser *p) {
