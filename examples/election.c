@@ -1,5 +1,5 @@
 /* election.c - three processes elect a leader with a file lock. election.pml is the model; see
- * docs/guide/conform.md.
+ * docs/tasks/logs.md.
  *
  *     cc election.c -o election      with -DINHERIT, every node becomes the leader
  *     ./election                     node N logs JSON records to node-N.log

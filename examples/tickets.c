@@ -1,4 +1,4 @@
-/* tickets.c - two threads sell seats. tickets.pml is the model; see docs/guide/conform.md.
+/* tickets.c - two threads sell seats. tickets.pml is the model; see docs/tasks/logs.md.
  *
  *     cc -pthread tickets.c -o tickets      with -DRACE, a seat can be sold twice
  *     ./tickets                             runs freely, and logs with timestamps

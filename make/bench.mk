@@ -1,4 +1,4 @@
-# Benchmarks. See docs/benchmarks/results.md.
+# Benchmarks. See docs/background/results.md.
 #
 #   make figures        measures all figures of the README, that page and the two on memory, and writes the tables (3 hours, idle)
 #   make papers-full    `make papers` with larger sizes and the tables on public models; continues if interrupted
@@ -19,8 +19,8 @@
 #   make bench-audit    what the audit adds to the time of the plain command
 #   make bench-threads  one thread against two, and against Spin's multi-core modes
 #   make bench-prepare  time and memory from the text of a model to its first state
-#   make bench-methods  the figures of docs/benchmarks/methods.md on reductions, caching and pseudo-root states
-#   make bench-reports  writes docs/benchmarks/reports.md; needs Spin and Rumur
+#   make bench-methods  the figures of docs/background/results.md on reductions, caching and pseudo-root states
+#   make bench-reports  writes docs/background/results.md; needs Spin and Rumur
 #   make bench-split    time and memory of conform --split, up to a million lines
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
 

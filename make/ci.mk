@@ -1,4 +1,4 @@
-# What .ci/run calls after `make check`, and more of the same. See docs/internals/testing.md.
+# What .ci/run calls after `make check`, and more of the same. See tests/README.md.
 #
 #   make check-full     the other tests on the release build: larger samples, MPI and the reference models
 #   make style          clang-format, cppcheck, flake8 and mypy

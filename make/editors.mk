@@ -1,4 +1,4 @@
-# The extension for VS Code. Only these targets need Node.js. See docs/guide/editors.md.
+# The extension for VS Code. Only these targets need Node.js. See docs/tasks/editors.md.
 #
 #   make lint-vscode    lint and type-check the extension
 #   make vscode         that, and pack it as build/cairn.vsix

@@ -1,4 +1,4 @@
-# Packaging. See docs/guide/install.md.
+# Packaging. See docs/start/install.md.
 #
 #   make dist           an archive whose program needs only the C library, build/cairn-VERSION-SYSTEM-PROCESSOR.tar.gz
 #   make dist-sources   that, and the sources that must be offered with it

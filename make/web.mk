@@ -1,4 +1,4 @@
-# Cairn in the browser. Only these targets need Emscripten. See docs/guide/browser.md.
+# Cairn in the browser. Only these targets need Emscripten. See docs/tasks/editors.md.
 #
 #   make web            the page, as static files in build-web/site
 #   make lint-web       its linter and type checker, which need only Node.js

@@ -6,7 +6,7 @@
 
 They are those of nets.py, as networks of automata: the forks are automata, too, and know who holds them; the cells of
 the scheduler pass the token by shaking hands. That the forks send, and that the last cell comes first, changes only the
-order of a state's events: it is chosen so that --forget pseudo-root stores few states (docs/papers.md).
+order of a state's events: it is chosen so that --forget pseudo-root stores few states (docs/background/memory.md).
 """
 import sys
 

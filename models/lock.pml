@@ -1,4 +1,4 @@
-/* A spin lock, for the tutorial (docs/guide/tutorial.md).
+/* A spin lock, for the tutorial (docs/start/tutorial.md).
  *
  * cairn test: --expect violated
  *          Both users find the lock free, and both go in.

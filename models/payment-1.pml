@@ -1,4 +1,4 @@
-/* Card payments, stage 1 of docs/guide/modelling.md: a perfect network.
+/* Card payments, stage 1 of docs/start/modelling.md: a perfect network.
  *
  * cairn test: --expect violated
  *          The idle bank lacks an end label.

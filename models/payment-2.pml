@@ -1,4 +1,4 @@
-/* Card payments, stage 2 of docs/guide/modelling.md: messages get lost.
+/* Card payments, stage 2 of docs/start/modelling.md: messages get lost.
  *
  * cairn test: --expect violated
  *          A deadlock: the till waits for an answer that never comes.

@@ -1,4 +1,4 @@
-/* Card payments, stage 3 of docs/guide/modelling.md: the till asks again.
+/* Card payments, stage 3 of docs/start/modelling.md: the till asks again.
  *
  * cairn test: --expect violated
  *          The customer is charged twice. */

@@ -1,4 +1,4 @@
-/* Card payments, stage 4 of docs/guide/modelling.md: requests have numbers.
+/* Card payments, stage 4 of docs/start/modelling.md: requests have numbers.
  *
  * cairn test: --expect violated
  *          The till takes a late answer for that of the next sale. */

@@ -1,4 +1,4 @@
-/* Card payments, stage 5 of docs/guide/modelling.md: answers have numbers too.
+/* Card payments, stage 5 of docs/start/modelling.md: answers have numbers too.
  *
  * cairn test: --expect verified
  * cairn test: -D LOSSES=3 --vary SALES=1..4 --expect verified */

@@ -1,4 +1,4 @@
-/* A queue lock, whose users differ only in their ids (docs/methods/reductions.md). Each one waits for
+/* A queue lock, whose users differ only in their ids (docs/background/search.md). Each one waits for
  * the user that came before it.
  *
  * cairn test: --expect verified

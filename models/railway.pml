@@ -1,4 +1,4 @@
-/* Absolute block signalling on a railway line (docs/methods/symbolic.md). A signaller lets a train
+/* Absolute block signalling on a railway line (docs/background/search.md). A signaller lets a train
  * into a section only after the signaller at its far end has accepted it.
  *
  * cairn test: --expect verified

@@ -1,4 +1,4 @@
-/* A supervisor restarts a service that has been idle for LIMIT ticks (docs/methods/symbolic.md).
+/* A supervisor restarts a service that has been idle for LIMIT ticks (docs/background/search.md).
  *
  * cairn test: --expect verified
  *          A service that is at work is never restarted.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs every test that has not yet passed with the current files. See docs/internals/testing.md.
+"""Runs every test that has not yet passed with the current files. See tests/README.md.
 
 The exit status is 1 if a test has failed, and 3 if one is still to do or has a skip that tests/skips.txt does not list.
 """

@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import { Marked } from "marked";
 import { join, split } from "shlex";
 
-export const GUIDES = { tutorial: "../docs/guide/tutorial.md", modelling: "../docs/guide/modelling.md", syntax: "src/syntax.md" };
+export const GUIDES = { tutorial: "../docs/start/tutorial.md", modelling: "../docs/start/modelling.md", syntax: "src/syntax.md" };
 
 const escaped = text => text.replace(/[&<>"]/g, c => `&#${c.charCodeAt(0)};`);
 

@@ -1,4 +1,4 @@
-# Builds and tests the archive of `make dist` for each system. See docs/guide/install.md.
+# Builds and tests the archive of `make dist` for each system. See docs/start/install.md.
 name: dist
 on:
   push:

@@ -1,4 +1,4 @@
-# `make check-all`, in shards. See docs/internals/testing.md.
+# `make check-all`, in shards. See tests/README.md.
 name: nightly
 on:
   schedule:

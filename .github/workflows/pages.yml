@@ -1,4 +1,4 @@
-# Publishes the page of `make web` on GitHub Pages. See docs/guide/browser.md.
+# Publishes the page of `make web` on GitHub Pages. See docs/tasks/editors.md.
 name: pages
 on:
   workflow_dispatch:

@@ -13,7 +13,7 @@
  *     }
  *     cairn_close(c);
  *
- * Link with `pkg-config --cflags --libs cairn`. docs/reference/library.md has a whole program.
+ * Link with `pkg-config --cflags --libs cairn`. docs/reference/c.md has a whole program.
  *
  * What holds for all of it:
  *   - A run is that of `cairn check`, with the same options by the same names, and gives the
@@ -21,7 +21,7 @@
  *   - The library prints nothing, ends no process, and writes no file that no option names. It
  *     installs signal handlers in one case only: while a model is open that is a C file or a
  *     shared object, or has embedded C, so that its crashes are errors of the model
- *     (docs/reference/library.md).
+ *     (docs/reference/c.md).
  *   - Functions that can fail return 0 if they did not, and -1 if they did; cairn_error() then
  *     has one sentence about it. Running out of memory is a verdict, not an end.
  *   - Handles know nothing of each other: each may be used by another thread at the same time.

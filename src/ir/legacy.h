@@ -11,7 +11,7 @@
 
 #include <stdbool.h>
 
-/* Corrections of Promela's meaning; docs/internals/formats.md lists the cases. */
+/* Corrections of Promela's meaning; tests/compat/README.md lists the cases. */
 enum ir_revision {
   IR_REVISION_1 = 1,
   IR_REVISION_2 = 2,

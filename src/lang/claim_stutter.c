@@ -4,7 +4,7 @@
  * A claim is violated by an accepting cycle, or at once by reaching an error state or failing
  * an assertion. The latter two become an accepting sink here.
  *
- * Three things must not depend on repetitions of letters (docs/internals/proofs-por.md):
+ * Three things must not depend on repetitions of letters (src/search/reduce/PROOFS.md):
  *   - the runs that violate the claim;
  *   - those that violate it without a cycle, since a search may omit cycle detection;
  *   - the prefixes that it can follow, since only on those are the model's errors found.

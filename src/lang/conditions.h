@@ -2,7 +2,7 @@
  *
  * If one of them never does, the property passes vacuously. Each becomes a claim for
  * `[] !condition`, which driver/vacuity/ tests in a search of its own. The rules are in
- * docs/methods/liveness.md.
+ * docs/tasks/liveness.md.
  */
 #ifndef CAIRN_LANG_CONDITIONS_H
 #define CAIRN_LANG_CONDITIONS_H

@@ -1,7 +1,7 @@
 /* journal.h - the answers that embedded C with external state gave in its first search.
  *
  * Such C cannot be started afresh, so replays and later searches take its answers from here.
- * The argument is in docs/internals/proofs-model.md, under "Embedded C".
+ * The argument is in src/ir/PROOFS.md, under "Embedded C".
  */
 #ifndef CAIRN_NATIVE_JOURNAL_H
 #define CAIRN_NATIVE_JOURNAL_H

@@ -55,7 +55,7 @@ static bool store_value(uint32_t i, struct method_value *v) {
     snprintf(v->form, sizeof v->form, "%s[:WORD+...]", kind->name);
     snprintf(v->argument, sizeof v->argument,
              "WORD: cache=N, anchors=N, shorten, numbers, forward, backward, actions; "
-             "docs/methods/memory.md");
+             "docs/background/memory.md");
   }
   if (kind->has & STORE_SPELLS) {
     snprintf(v->form, sizeof v->form, "%s[:collapse|:bytes]", kind->name);

@@ -98,7 +98,7 @@ static inline bool rules_keeps_bits(const struct store_kind *store) {
 
 /* Whether a path-based reduction is sound with this forgetting method. It must rely only on the
  * events fired along the path, and the method must leave the search order alone. The proof is
- * then by visits rather than states (docs/internals/proofs-por.md). */
+ * then by visits rather than states (src/search/reduce/PROOFS.md). */
 static inline bool rules_sleeps_in_cache(const struct reduction_kind *kind, uint32_t parameter,
                                          const struct forget_kind *forget) {
   return (kind->traits & REDUCTION_WITH_POR) && reduction_may_lose(kind, parameter) &&

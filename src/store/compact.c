@@ -9,7 +9,7 @@
  *
  * For a uniform hash, a new state looks visited with probability p = entries / 2^width. Each
  * stored state therefore accounts for p / (1 - p) expected omissions
- * (docs/internals/proofs-memory.md). Values that merge when bits are dropped cause no omission,
+ * (src/search/forget/PROOFS.md). Values that merge when bits are dropped cause no omission,
  * because both states were already accepted as new.
  */
 #include "store/store.h"

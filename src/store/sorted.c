@@ -2,7 +2,7 @@
  *
  * After Stern and Dill, "Using magnetic disk instead of main memory in the Murphi verifier"
  * (CAV 1998). Sorted states differ little from their neighbours, and are read only in order, so
- * they take little space and can be on disk. docs/methods/memory.md explains the method, and
+ * they take little space and can be on disk. docs/background/memory.md explains the method, and
  * runs/runs.h the parts.
  */
 #include "store/runs/reader.h"

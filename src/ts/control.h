@@ -11,7 +11,7 @@
  * Two steps of different processes conflict if they access one item with incompatible kinds
  * (TS_ACCESS_CONFLICTS). Steps of one process always depend on each other.
  *
- * docs/internals/proofs-por.md explains how these facts are used, and why that is sound.
+ * src/search/reduce/PROOFS.md explains how these facts are used, and why that is sound.
  */
 #ifndef CAIRN_TS_CONTROL_H
 #define CAIRN_TS_CONTROL_H

@@ -4,7 +4,7 @@
  * A renaming moves slots and changes the ids in them. It maps the events of a state to those of
  * the renamed state, with the same kinds of fault, and changes no property. The processes that
  * a group moves are its *members*, and a *class* lists members that can take each other's
- * place. See docs/internals/proofs-model.md.
+ * place. See src/ir/PROOFS.md.
  */
 #ifndef CAIRN_TS_SYMMETRY_H
 #define CAIRN_TS_SYMMETRY_H

@@ -46,7 +46,7 @@ def check_the_manual_names_the_listed_packages(t):
                                    ("install", "-c conda-forge", "conda"), ("install", "brew install", "brew")]:
         named = re.findall(f"{command} (.*\n)", Path(t.source, f"docs/guide/{page}.md").read_text())
         assert named == [system.run(f"scripts/setup --list {manager} build")], (page, named)
-    table = Path(t.source, "docs/guide/install.md").read_text().split("| Debian package |")[1].split("\n\n")[0]
+    table = Path(t.source, "docs/start/install.md").read_text().split("| Debian package |")[1].split("\n\n")[0]
     named = {name for row in table.splitlines()[2:] for name in re.findall("`(.*?)`", row.split("|")[2])}
     assert named and named <= set(system.run("scripts/setup --list apt").split()), named
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The example of docs/guide/conform.md: processes that log JSON into separate files."""
+"""The example of docs/tasks/logs.md: processes that log JSON into separate files."""
 
 import json
 import sys

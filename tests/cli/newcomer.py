@@ -163,7 +163,7 @@ def check_installed_files(t):
     if not (build / "cairn-mpi.so").exists():
         named.remove(f"{prefix}/lib/cairn/cairn-mpi.so")
     manual = f"{prefix}/share/doc/cairn"
-    assert {f"{manual}/docs/guide/tutorial.md", f"{manual}/models/lock.pml", f"{manual}/NOTICE"} <= set(there)
+    assert {f"{manual}/docs/start/tutorial.md", f"{manual}/models/lock.pml", f"{manual}/NOTICE"} <= set(there)
     assert not [path for path in there if "/docs/internals/" in path or path.endswith("/architecture.md")], there
     for page in (t.folder / "root" / manual).rglob("*.md"):
         for target in re.findall(r"\]\(([\w./-]+\.md)", page.read_text()):

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The example of docs/guide/conform.md: a threaded program, tested with `cairn cover` and `cairn conform`."""
+"""The example of docs/tasks/logs.md: a threaded program, tested with `cairn cover` and `cairn conform`."""
 
 import json
 import subprocess

@@ -21,7 +21,7 @@ HERE = Path(__file__).resolve().parent
 sys.path.insert(0, str(HERE.parent / "cli"))
 from harness import main  # noqa: E402
 
-GUIDE = (HERE.parents[1] / "docs/guide/clusters.md").read_text()
+GUIDE = (HERE.parents[1] / "docs/tasks/clusters.md").read_text()
 INPUTS = HERE.parent / "faults/inputs"
 WHEELS = "ranks-three-wheels.pml -D TEETH={} --plan none"
 ENDLESS = "ranks-nine-valves.pml --plan none --memory 4G"

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that the files, commands and programs of earlier releases still work. See docs/reference/compatibility.md."""
+"""Checks that the files, commands and programs of earlier releases still work. See docs/reference/checkpoints.md."""
 
 import argparse
 import fnmatch

@@ -51,7 +51,7 @@ def main():
     extension = json.loads((ROOT / "editors/vscode/package.json").read_text())["version"]
     checks = [
         (FORMATS.get(version) == found, f"{version} has the formats {found}: raise the version, and add a row for it"),
-        (row in (ROOT / "docs/reference/compatibility.md").read_text(), f"compatibility.md lacks the row {row}"),
+        (row in (ROOT / "docs/reference/checkpoints.md").read_text(), f"compatibility.md lacks the row {row}"),
         (f"## {version}\n" in (ROOT / "CHANGELOG.md").read_text(), f"CHANGELOG.md has no section for {version}"),
         (extension == version, f"the extension has the version {extension}, and the program {version}"),
     ]

@@ -219,7 +219,7 @@ def check_links(checked, page, text):
 
 def check_models(checked, page, text):
     """The models that pages show."""
-    if page in ("README.md", "docs/guide/tutorial.md"):
+    if page in ("README.md", "docs/start/tutorial.md"):
         shown = re.search(r"\[(models/[\w.-]+)\]\([^`]*```promela\n(.*?)```", text, re.DOTALL)
         file = re.sub(r"//[^\n]*|/\*.*?\*/", "", (checked.root / shown.group(1)).read_text(), flags=re.DOTALL)
         if shown.group(2).split() != file.split():

@@ -45,7 +45,7 @@ vim.fn.writefile({ vim.fn.json_encode(seen) }, "seen.json")
 
 def check_from_a_typing_mistake_to_a_verdict(t):
     t.need("nvim")
-    t.file("init.lua", re.search(r"```lua\n(.*?)```", Path(t.source, "docs/guide/editors.md").read_text(), re.S)[1])
+    t.file("init.lua", re.search(r"```lua\n(.*?)```", Path(t.source, "docs/tasks/editors.md").read_text(), re.S)[1])
     t.file("session.lua", SESSION)
     t.file("un modèle.pml", MODEL)
     t.file("other.pml", MODEL)

@@ -77,9 +77,9 @@ def check_examples(t):
 
 
 def check_example_of_the_docs(t):
-    """The program of docs/reference/library.md, as it is there."""
+    """The program of docs/reference/c.md, as it is there."""
     prefix, environment = install(t)
-    page = (Path(t.source) / "docs/reference/library.md").read_text()
+    page = (Path(t.source) / "docs/reference/c.md").read_text()
     source = t.file("page.c", re.search(r"```c\n(.*?)```", page, re.S).group(1))
     shown = run(t, environment, build(t, prefix, environment, t.folder / "page.c", "page")).stdout
     assert shown == re.search(r"prints\n\n```\n(.*?)```", page, re.S).group(1), (source, shown)

@@ -36,7 +36,7 @@ def use(archive: Path, folder: Path) -> int:
         steps.expect(f"{library} is linked statically", f"lib{library}" not in linked, linked)
         text = "".join(file.read_text(errors="replace") for file in doc.glob(f"licences/{library}/*"))
         steps.expect(f"the licence of {library}", all(phrase in text for phrase in phrases))
-    for name in ("LICENSE", "NOTICE", "docs/guide/tutorial.md", "../../man/man1/cairn.1"):
+    for name in ("LICENSE", "NOTICE", "docs/start/tutorial.md", "../../man/man1/cairn.1"):
         steps.expect(f"it has {name}", (doc / name).is_file())
     return steps.finish()
 

@@ -52,7 +52,7 @@ FAIRNESS = ("none", "weak", "strong")
 REPEAT = ("#define R4(s) s; s; s; s\n#define R32(s) R4(R4(s)); R4(R4(s))\n"
           "#define R512(s) R4(R4(R32(s)))\n#define IDLE(n) active [n] proctype Pad() { end: false;\n")
 MORE_IDLE = "#ifndef MORE\n#define MORE 1\n#endif\nactive [MORE] proctype More() { end: false }\n"
-# The fallback that each forces (docs/internals/compiling.md): (declarations, further options).
+# The fallback that each forces (src/native/README.md): (declarations, further options).
 LONG_SEQUENCE = "IDLE(1) atomic { R512(skip) } }"
 PADDINGS = [
     (LONG_SEQUENCE, []),  # only steps that begin an event include their sequence

@@ -1,4 +1,4 @@
-// Connects the parts of the page. See docs/internals/systems.md.
+// Connects the parts of the page. See src/base/system/README.md.
 import { Choices } from "./choices";
 import { check, diagnosticsOf, type Ended, follow, read, simulate } from "./commands";
 import { button, byId, copy, element } from "./dom";

@@ -9,7 +9,7 @@ import { split } from "shlex";
 import { filesOf, NATIVE, ROOT, wasm } from "./cairn.mjs";
 
 const ALL = process.env.CAIRN_WEB_ALL !== undefined;
-/** With these, both programs make the same decisions (docs/internals/testing.md). */
+/** With these, both programs make the same decisions (tests/README.md). */
 const REPEATABLE = { CAIRN_CLOCK: "work", CAIRN_CPUS: "1", CAIRN_SYMBOLIC: "inline" };
 const EMBEDDED_C = /^\s*c_(code|decl|state|track)|c_expr\s*[[{]|\bc_code\s*[[{]/m;
 

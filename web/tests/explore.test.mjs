@@ -70,7 +70,7 @@ for (const [name, screen] of [["laptop", LAPTOP], ["phone", PHONE]])
     await sees(page, ".cm-line.failing", "assert(inside == 1)");
     await isAt(page, "user[1] fails", "assert(inside == 1)");
     await isWhole(page, ["#verdict", "#writers", "#steps .now"], screen === LAPTOP);
-    await picture(page, `${name}-assertion`); // docs/guide/browser.png
+    await picture(page, `${name}-assertion`); // docs/tasks/browser.png
     for (let i = 0; i < 2; i++) await frameOf(page).getByLabel("Previous step").click();
     await isAt(page, "user[0]", "works:");
     await isAt(page, "user[1]", "assert");
@@ -207,7 +207,7 @@ scene("the guides open their models and run their checks, and the syntax fits a 
   await page.locator('#tutorial [data-options$="--fairness strong"]').click();
   await sees(page, "#verdict", /verified.*under strong fairness/);
   await press(page, "Modelling");
-  const stages = new Set(readFileSync(join(ROOT, "docs/guide/modelling.md"), "utf8").match(/(?<=models\/)[\w-]+\.pml/g));
+  const stages = new Set(readFileSync(join(ROOT, "docs/start/modelling.md"), "utf8").match(/(?<=models\/)[\w-]+\.pml/g));
   assert(stages.size >= 3);
   for (const name of stages) {
     await page.locator(`#modelling .link[data-model="${name}"]`).first().click();

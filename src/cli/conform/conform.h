@@ -2,7 +2,7 @@
  * files of `cairn conform`.
  *
  * The log is a monitor of the model's output, which counts the lines that a run has printed and
- * rejects any other. docs/internals/proofs-model.md says why the reductions preserve that. A
+ * rejects any other. src/ir/PROOFS.md says why the reductions preserve that. A
  * *cut* (cuts.h) is how far a run has come in each file, and a *stretch* (stretches.c) the part
  * of the log that one search covers.
  */

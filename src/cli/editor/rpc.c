@@ -23,7 +23,7 @@ bool rpc_open_standard(struct rpc *w) {
   if (!ok)
     fprintf(stderr, "error: standard input and output cannot be used: %s\n", strerror(errno));
   else if (isatty(w->in))
-    fputs("note: this command serves an editor; see docs/guide/editors.md. Ctrl-D ends it\n",
+    fputs("note: this command serves an editor; see docs/tasks/editors.md. Ctrl-D ends it\n",
           stderr);
   if (nothing >= 0)
     close(nothing);

@@ -1,5 +1,5 @@
 /* baseline.c - the results that a project has accepted. See campaign.h, and
- * docs/internals/formats.md for the file.
+ * tests/compat/README.md for the file.
  *
  * An entry has no line number, so that edits elsewhere leave it valid. Where several changes
  * have its text, the file and the lines around them tell them apart, as far as those are

@@ -164,7 +164,7 @@ void print_warnings(const struct variants *variants, const struct loaded *search
     if (l->model != NULL && (l->model->revised & l->model->legacy.unrevised))
       diag_warning(diag, (struct span){0},
                    "the search was resumed under the rules of the version that began it, which "
-                   "have been corrected for this model (docs/reference/compatibility.md): "
+                   "have been corrected for this model (docs/reference/checkpoints.md): "
                    "check it afresh to apply them");
     loaded_print_diag(l, diag);
   } else {

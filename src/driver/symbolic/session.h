@@ -38,7 +38,7 @@ void session_wait(struct job_sets *);
 void session_wait_for_other(struct reporter *, struct symbolic *, double deadline);
 
 /* True if CAIRN_SYMBOLIC has this word, by which a test forces a path that otherwise depends on
- * the model's size or on timing. docs/internals/testing.md lists the words. */
+ * the model's size or on timing. tests/README.md lists the words. */
 bool session_is_forced(const char *word);
 
 #endif

@@ -5,7 +5,7 @@
  * That matters only if the model can notice an ended process, or the numbers of the processes
  * and channels above it. This file looks for every way to do so. If there is none, the
  * generated code gives removal priority over all other steps, or stay.c the lowest. See
- * docs/internals/proofs-model.md.
+ * src/ir/PROOFS.md.
  */
 #include "ir/opt/opt.h"
 #include "ir/opt/relevance.h"

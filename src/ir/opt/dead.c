@@ -9,7 +9,7 @@
  * 10.6), with one bit per variable and location of a template. An array counts as a whole, and
  * writing one element does not make it dead. The candidates are variables that no other
  * process, property, claim or measure uses: locals, and the globals of a template with a single
- * instance. Variables that are never read are candidates too. docs/internals/proofs-model.md
+ * instance. Variables that are never read are candidates too. src/ir/PROOFS.md
  * covers each construct.
  */
 #include "ir/opt/dead.h"

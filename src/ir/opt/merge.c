@@ -13,7 +13,7 @@
  * is not local, and a sequence that may loop is never merged. The exception is the loop of
  * a `select`, which ends after a few rounds, and becomes one event that begins at its entry.
  * Under fairness, a merged step must also leave unchanged which other processes are enabled.
- * docs/internals/proofs-model.md gives the soundness argument, and says what happens when a
+ * src/ir/PROOFS.md gives the soundness argument, and says what happens when a
  * merged step fails.
  */
 #include "ir/model/atomic.h"

@@ -2,7 +2,7 @@
  *
  * A value is *relevant* if a guard, an assertion or a property reads it, if it decides whether
  * a model error occurs, or if it flows into a relevant value. The analysis ignores control
- * flow, because all guards are relevant anyway. See docs/internals/proofs-model.md.
+ * flow, because all guards are relevant anyway. See src/ir/PROOFS.md.
  *
  * There is a *node* for each variable, for each message field, and for the process number of
  * each template. A variable's node has a bit for each element. Channels that one statement may

@@ -4,7 +4,7 @@
  * relevance.c finds the variables, array elements and message fields that no guard, assertion,
  * property or model error depends on. This file makes them always zero, so that states which
  * differ only in them become one. Their slots get no bits, and so take no space in a stored
- * state. See docs/internals/proofs-model.md.
+ * state. See src/ir/PROOFS.md.
  *
  * The layout, the edges and the model errors keep their numbers, so that a counterexample
  * replays in the unsliced model. An expression that may raise a model error is therefore still

@@ -6,7 +6,7 @@
  *
  * A removal gets the guard `timeout`, and the model's own `timeout` waits for the removals. So
  * the model only loses events, and a counterexample needs no translation. See
- * docs/internals/proofs-model.md.
+ * src/ir/PROOFS.md.
  */
 #include "ir/opt/opt.h"
 

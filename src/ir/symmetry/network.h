@@ -6,7 +6,7 @@
  * number one channel. A *node* is a location at which a step begins or ends. A *step* is an
  * edge, together with as much of its atomic sequence as is deterministic.
  *
- * The files run in the order of the sections below. docs/internals/proofs-model.md has the
+ * The files run in the order of the sections below. src/ir/PROOFS.md has the
  * argument.
  */
 #ifndef CAIRN_IR_SYMMETRY_NETWORK_H

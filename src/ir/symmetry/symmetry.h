@@ -9,7 +9,7 @@
  * the edges that run. `obstacle` is NULL, or a reason not to look for a group.
  *
  * Each renaming of the group maps steps to steps, and preserves the kinds of faults and the
- * properties. docs/internals/proofs-model.md says in which states, and has the argument. */
+ * properties. src/ir/PROOFS.md says in which states, and has the argument. */
 void ir_find_symmetry(struct ir_model *, struct ts_shape *, const char *obstacle);
 
 #endif

@@ -1,5 +1,5 @@
 /* dropped.h - under --full-buffer merge, the set of each cell's values that are as old as the
- * bound or older. docs/internals/weak-memory.md has the argument.
+ * bound or older. src/ir/weak/README.md has the argument.
  */
 #ifndef CAIRN_IR_WEAK_DROPPED_H
 #define CAIRN_IR_WEAK_DROPPED_H

@@ -1,7 +1,7 @@
 /* weak.h - rewrites a Promela model so that it runs under a weak memory model.
  *
  * The pass adds only ordinary variables, expressions, locations and edges, so the engines and
- * the reductions treat the result like any other model. docs/internals/weak-memory.md has the
+ * the reductions treat the result like any other model. src/ir/weak/README.md has the
  * construction and the argument for it; weak.c lists the stages.
  */
 #ifndef CAIRN_IR_WEAK_WEAK_H

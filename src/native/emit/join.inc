@@ -1,7 +1,7 @@
 //@ JOINS
 
 /* Joins the paths through an atomic sequence (native/emit/join.inc); follows sequence.inc. See
- * docs/internals/proofs-model.md.
+ * src/ir/PROOFS.md.
  *
  * A table records the held states that were expanded at locations where paths can meet. Its key
  * is all that the rest of a path and its event depend on: the row, the process in control, the

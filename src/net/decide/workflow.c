@@ -1,5 +1,5 @@
 /* workflow.c - reduction rules that preserve soundness. See workflow.h, and
- * docs/internals/proofs-search.md for the argument.
+ * src/search/PROOFS.md for the argument.
  *
  * Fusion removes a place that starts and ends empty, if it is the only input of all its
  * consumers. Each pair of a producer and a consumer becomes one transition. A transition that

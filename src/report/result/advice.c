@@ -208,7 +208,7 @@ static bool is_too_deep(const struct outcome *run) {
 }
 
 /* The plain command goes on in the store `sorted`, which takes no more memory than any method
- * that deletes states (docs/benchmarks/least-memory.md). But it needs a size for the files if a
+ * that deletes states (docs/background/results.md). But it needs a size for the files if a
  * variable is growing, and it keeps a number for each level in memory. */
 static void advise_plain_command(const struct outcome *run, struct advice *a) {
   const struct profile_table *profile = &run->profile.table;

@@ -154,7 +154,7 @@ void profile_print(const struct outcome *run, FILE *out) {
 
 /* ---- advice ---- */
 
-#define ON_CLOCKS " (see docs/guide/modelling.md#time)"
+#define ON_CLOCKS " (see docs/start/modelling.md#time)"
 
 /* Sentences, the most useful first. */
 struct remarks {

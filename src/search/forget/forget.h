@@ -11,7 +11,7 @@
  * memory runs low.
  *
  * Every state is visited and the search terminates. The proofs are in the implementations and
- * in docs/internals/proofs-memory.md. The
+ * in src/search/forget/PROOFS.md. The
  * store must be exact, and able to remove and to return states.
  */
 #ifndef CAIRN_SEARCH_FORGET_FORGET_H

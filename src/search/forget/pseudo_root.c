@@ -67,7 +67,7 @@ enum { DEFAULT_COUNTER_BITS = 7, MAX_COUNTER_BITS = 16 };
  * Expanding a state deletes each closed successor that waits only for this event, and the state
  * itself if its own counter is 0. It also stores each new successor. A search guided by
  * deletions alone runs ahead and opens more states than it frees
- * (docs/internals/proofs-memory.md), so the gain is PER_DELETED for each deleted state, less
+ * (src/search/forget/PROOFS.md), so the gain is PER_DELETED for each deleted state, less
  * PER_NEW for each new one.
  *
  * A new state's gain is computed from its successors. After that it only rises: when its

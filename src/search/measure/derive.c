@@ -96,7 +96,7 @@ static void sampler_close(struct sampler *p) {
 }
 
 /* Marsaglia, "Xorshift RNGs", 2003. The derived measure depends on the sequence, and
- * docs/benchmarks/methods.md was measured with this generator, not that of base/bits.h. */
+ * docs/background/results.md was measured with this generator, not that of base/bits.h. */
 static uint32_t draw(struct sampler *p, uint32_t n) {
   p->random ^= p->random << 13;
   p->random ^= p->random >> 7;

@@ -17,7 +17,7 @@
  * Keeping the states of all nodes ensures termination. A search that went around a cycle
  * forever would generate each of its states from the previous one, so all would be in the tree
  * and stored, and the cycle's last edge would find its target. Two kinds of states may still be
- * deleted while their nodes stay: those of chains (docs/internals/proofs-memory.md), and those
+ * deleted while their nodes stay: those of chains (src/search/forget/PROOFS.md), and those
  * that the sweep-line has passed. A large tree loses its closed nodes (tree/prune.c).
  */
 #include "search/nodes/tdtree.h"

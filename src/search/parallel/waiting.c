@@ -9,7 +9,7 @@
  *   - It was reduced. The reduced set is accepted if some successor was new or still open when
  *     it arrived, or was known to lead to a fully expanded state. Otherwise the state is fired
  *     again, with another set or in full. This is the queue proviso;
- * docs/internals/proofs-search.md has the argument.
+ * src/search/PROOFS.md has the argument.
  *   - It has a node, which must stay in the tree until its children hold their own references.
  */
 #include "search/error/errors.h"

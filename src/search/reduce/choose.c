@@ -118,7 +118,7 @@ static void sample_walk(struct worker *w, const struct open *open) {
  * their owners do not confirm it (parallel/waiting.c). Nor can a search whose store has
  * STORE_DEFERS. It has one successor revisited if that proves old, and ends a chain of revisits
  * with a full expansion. A model whose only possible errors are deadlocks needs no proviso.
- * docs/internals/proofs-por.md has the proofs, which also cover searches that delete states.
+ * src/search/reduce/PROOFS.md has the proofs, which also cover searches that delete states.
  */
 
 static bool looks_up(const struct worker *w) {
@@ -239,7 +239,7 @@ static void ask_revisit(const struct open *open, uint32_t from) {
 /* ---- expanding a state ---- */
 
 /* True if a strategy is to be tried in this state. In a product, the chosen set must not depend
- * on the claim, so a strategy is tried whenever a later one is (docs/internals/proofs-por.md).
+ * on the claim, so a strategy is tried whenever a later one is (src/search/reduce/PROOFS.md).
  */
 static bool should_try(const struct worker *w, enum por_strategy strategy) {
   const unsigned from_here = w->reducer.cost_model.tries >> strategy;

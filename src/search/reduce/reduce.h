@@ -4,7 +4,7 @@
  * based edge lean search" (commute/), skip actions that commute with earlier ones. They decide
  * by how a state was discovered: by the last action alone, or by the whole path, which the
  * reduction then records itself. Partial order reduction (por/) decides by the state alone and
- * fires a persistent set. The proofs are in docs/internals/proofs-por.md.
+ * fires a persistent set. The proofs are in src/search/reduce/PROOFS.md.
  *
  * A reduction is a file without a header that exports one constant reduction_kind, plus a line
  * in kinds.def. Its traits determine which functions it must have (reduce.c).

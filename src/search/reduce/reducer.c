@@ -5,7 +5,7 @@
 
 /* Whether the ignoring problem matters. It does not if only deadlocks can be found. In a
  * product with a claim, a model state must get the same reduced set for every state of the
- * claim, so these provisos are not used (docs/internals/proofs-por.md). */
+ * claim, so these provisos are not used (src/search/reduce/PROOFS.md). */
 static bool needs_proviso(const struct reduction_kind *kind, const struct ts_shape *shape) {
   return !((kind->traits & REDUCTION_CHOOSES) && shape->product_of != NULL) &&
          (shape->n_faults > 0 || shape->n_properties > 0 || ts_notes(shape)->n_statements > 0);

@@ -3,7 +3,7 @@
  * It needs a stepper (ts/stepper.h), and, unless it is inline, runs on threads of its own,
  * whose stacks suit the depth of its diagrams. It does not name errors: it gives a lasso, or
  * the path to a state from which a small explicit search finds one. See
- * docs/internals/symbolic.md.
+ * src/search/symbolic/README.md.
  *
  * One thread, the *caller*, opens, starts, awaits, stops and closes it, and owns its report
  * while it is not running. Any thread may call the other functions while it is open.

@@ -37,7 +37,7 @@ static bool needs_reserve(const struct tree *tree) {
  * Evangelista and Kristensen, "Search-order independent state caching", section 4.1,
  * after Behrmann, Larsen and Pelánek, "To store or not to store". A cycle is still detected if
  * the state that ends each chain is kept. So once the search has left a chain, its states may
- * be evicted; their nodes stay, for counterexamples. docs/internals/proofs-memory.md proves
+ * be evicted; their nodes stay, for counterexamples. src/search/forget/PROOFS.md proves
  * termination.
  */
 

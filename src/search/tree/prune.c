@@ -7,7 +7,7 @@
  * The sweep-line prunes between two classes, when it has deleted the states of the closed nodes
  * anyway. A search without a cache size also prunes when its tree is large. The states of the
  * pruned nodes may then be evicted, except for those at a few depths, which stay for good.
- * docs/internals/proofs-memory.md shows that the search still terminates.
+ * src/search/forget/PROOFS.md shows that the search still terminates.
  */
 #include "search/error/paths.h"
 #include "search/tree/inside.h"

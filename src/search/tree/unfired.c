@@ -10,7 +10,7 @@
  *
  * A state is expanded once, so each event is subtracted at most once, as fired or as skipped. A
  * counter is thus never below the number of events still to come, and no state is visited twice
- * (docs/internals/proofs-memory.md).
+ * (src/search/forget/PROOFS.md).
  *
  * Nothing here is saved, because no rows are gathered when a checkpoint is written.
  */

@@ -2,7 +2,7 @@
  *
  * The estimate of omissions uses the table's actual fill, not the formula for a randomly filled
  * table. Each kind computes the probability p that a new state looks visited, and each stored
- * state then accounts for p / (1 - p) expected omissions (docs/internals/proofs-memory.md).
+ * state then accounts for p / (1 - p) expected omissions (src/search/forget/PROOFS.md).
  */
 #ifndef CAIRN_STORE_BITS_TABLE_H
 #define CAIRN_STORE_BITS_TABLE_H

@@ -3,7 +3,7 @@
  *
  * The tests are the self-checks of this folder, within a bound on their work. They use only
  * successor functions, so they do not share a mistake of the static analyses. An audit that
- * passes is evidence, and no proof. See docs/methods/reductions.md.
+ * passes is evidence, and no proof. See docs/background/search.md.
  */
 #ifndef CAIRN_TS_CHECK_AUDIT_H
 #define CAIRN_TS_CHECK_AUDIT_H

@@ -4,7 +4,7 @@
  * process is fair if that process is disabled again and again. The reduction moves an event of
  * a reduced set, a *chosen* event, ahead of others, which could remove those states. So a
  * chosen event may enable a disabled process only in a harmless way
- * (docs/internals/proofs-por.md).
+ * (src/search/reduce/PROOFS.md).
  *
  * It must not be enabled by a rendezvous. Nor by an action that another process can disable, or
  * by a timeout beside such an action. The two halves of that may show in different states, so

@@ -8,7 +8,7 @@
  *   - the claim cannot count steps;
  *   - under weak fairness, no fair run is hidden (fair_check.h).
  * Of a product, the states of the system are tested, and the atoms of the claim are visible.
- * The method and its limits: docs/internals/proofs-por.md.
+ * The method and its limits: src/search/reduce/PROOFS.md.
  */
 #ifndef CAIRN_TS_CHECK_POR_CHECK_H
 #define CAIRN_TS_CHECK_POR_CHECK_H

@@ -28,7 +28,7 @@
  *
  * No event may be postponed forever. The proviso that ensures this must not depend on the
  * claim's state, or the reduction could remove all accepting runs
- * (docs/internals/proofs-por.md). It is therefore static: a step that cuts a loop or starts a
+ * (src/search/reduce/PROOFS.md). It is therefore static: a step that cuts a loop or starts a
  * process is never in a reduced set. See cycle_proviso.c, and Kurshan, Levin, Minea, Peled and
  * Yenigün, "Static partial order reduction", TACAS 1998.
  */

@@ -6,7 +6,7 @@
 
 A seed fixes a model and its searches. The self-checks and the audit must pass, and the verdicts, errors and unreached
 statements must be those of the unreduced search. The first model that fails is shrunk and printed. A sample fails too
-if many of its models are rejected or too large, or if few exercise some reduction. docs/internals/testing.md has more.
+if many of its models are rejected or too large, or if few exercise some reduction. tests/README.md has more.
 """
 import argparse
 import os

@@ -11,7 +11,7 @@
  *
  * Spin numbers only the unnamed formulas: ltl_0, ltl_1 and so on, and so does Cairn. Older
  * trails and checkpoints are read under revision 0 of Cairn's Promela rules
- * (docs/internals/formats.md), which names a formula by its position among all formulas.
+ * (tests/compat/README.md), which names a formula by its position among all formulas.
  * Otherwise that name is an alias, which selects the formula too, unless another claim has it.
  */
 

@@ -3,7 +3,7 @@
  * Bosnacki, Elkind, Genest, Peled, "On commutativity based edge lean search", section 3. A
  * state discovered by action b skips every independent action a < b, because a followed by b
  * leads from the parent to the same state. Only b has to be remembered; for a state that was
- * deleted and found again, the latest one counts. docs/internals/proofs-por.md proves that no
+ * deleted and found again, the latest one counts. src/search/reduce/PROOFS.md proves that no
  * state is missed, in any search order and even if states are deleted.
  *
  * The reduction saves transitions, not states.

@@ -58,7 +58,7 @@ struct conflict_builder {
  *
  * The search runs backwards over the steps of a process and over the steps that start it. It
  * does not follow timeout steps, which cannot fire while a step of the chosen set stays enabled
- * (docs/internals/proofs-por.md).
+ * (src/search/reduce/PROOFS.md).
  */
 
 #define TABLE_SHARE 16u /* the tables by item may each take 1/16 of the budget */

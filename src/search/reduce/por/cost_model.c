@@ -3,7 +3,7 @@
  * The unit is an event. Firing, hashing and looking up one takes about as long as examining a
  * hundred steps of processes. A skipped state that stays unreached also saves all states that
  * are reachable only through it. Their number is unknown; the small constants below keep the
- * reduction on where it helps, on the models of docs/benchmarks/methods.md.
+ * reduction on where it helps, on the models of docs/background/results.md.
  */
 #include "search/reduce/por/cost_model.h"
 

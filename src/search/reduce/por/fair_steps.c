@@ -3,7 +3,7 @@
  * A run that starves a process is weakly fair if the process is disabled again and again.
  * Reduction moves steps of other processes forward. If such a step enables the starved process,
  * the states in which that is disabled may vanish, and with them the fair run. So these steps
- * are kept out of reduced sets, like visible ones. docs/internals/proofs-por.md has the proof.
+ * are kept out of reduced sets, like visible ones. src/search/reduce/PROOFS.md has the proof.
  *
  * Not every way of enabling matters. A step is *stable* if no other process can disable it, as
  * a receive from a channel with one receiver is. Once it is enabled, its process must move in a

@@ -1,7 +1,7 @@
 /* relations.c - allocates the relations and computes those of control flow. See relations.h.
  *
  * Timeout steps are left out, because they cannot fire while a step of the chosen set stays
- * enabled (docs/internals/proofs-por.md).
+ * enabled (src/search/reduce/PROOFS.md).
  */
 #include "search/reduce/por/relations.h"
 

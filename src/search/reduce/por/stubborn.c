@@ -12,7 +12,7 @@
  * The relations are precomputed (relations.h), so each member costs a few operations on
  * bitmaps. Several start steps are tried, and each new set must have fewer enabled steps than
  * the last. A closure that meets an earlier start step is abandoned, as it is unlikely to be
- * smaller. docs/internals/proofs-por.md has the proofs, which include rendezvous.
+ * smaller. src/search/reduce/PROOFS.md has the proofs, which include rendezvous.
  */
 #include "search/reduce/por/stubborn.h"
 

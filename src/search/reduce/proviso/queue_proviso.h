@@ -1,7 +1,7 @@
 /* queue_proviso.h - marks the states whose chosen events lead to a fully expanded state.
  *
  * The queue proviso accepts a reduced set if one of its successors is open or marked
- * (docs/internals/proofs-por.md). A state is marked if it was fully expanded or has a marked
+ * (src/search/reduce/PROOFS.md). A state is marked if it was fully expanded or has a marked
  * chosen successor. A mark is therefore never wrong, but many states that qualify have none.
  *
  * This is a bitmap by state number, for stores that number states in the order of their

@@ -1,7 +1,7 @@
 /* stack_proviso.h - the reduced states on the depth-first stack.
  *
  * An event that leads back to the stack closes a cycle. If no state on that cycle is fully
- * expanded, another event could be postponed forever (docs/internals/proofs-por.md). So only
+ * expanded, another event could be postponed forever (src/search/reduce/PROOFS.md). So only
  * the states above the last fully expanded one matter. The stack is kept as segments of
  * consecutive reduced states, and fully expanded states are just gaps in the depths.
  *
