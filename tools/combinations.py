@@ -29,15 +29,18 @@ are allowed, unless a rule about a further option applies.
 RULES = """
 ## Rules
 
-Each rule is stated for one example, and applies to all methods with the same traits. The numbers are those of
-`cairn --combinations`, and not all are used.
+Each rule names one method as an example, but also applies to the others that work in the same way. The numbers are
+those that `cairn --combinations` prints, so there are gaps.
 """
 
 FEATURES = """
 ## Features that rule out reductions
 
-The line `plan` names the first such feature of a model, with its position. Naming a reduction that has no effect gives
-a warning. A claim that may count steps affects only its own property.
+Some features of a model make a reduction unsound, so Cairn does not apply it. The report's line `plan` names the first
+such feature, with its position. If you ask for that reduction with `--reduce`, you get a warning.
+
+A claim *counts steps* if its verdict can depend on how many steps leave its propositions unchanged, as that of a
+formula with `X` can. The reductions are then turned off only for that claim, and still apply to the other properties.
 """
 
 OPTIONS = {"order": "--order", "store": "--store", "reduction": "--reduce", "forgetting method": "--forget",
@@ -74,6 +77,7 @@ def reasons(text: str) -> Iterator[str]:
 def page(text: str) -> str:
     pairs = [line for table in tables(text) for line in refusals(table)]
     features = text.partition("## Features\n\n")[2].replace("_last", "`_last`")
+    features = re.sub(r"(?m)^\| a checkpoint of .*\n", "", features)  # not a feature of the model
     return "\n".join([HEAD, *pairs, RULES, *reasons(text), FEATURES, features])
 
 

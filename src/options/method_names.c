@@ -41,10 +41,9 @@ static bool order_value(uint32_t i, struct method_value *v) {
 
 static bool store_value(uint32_t i, struct method_value *v) {
   if (i == 0)
-    return plain_value(
-        v, "auto",
-        "start with full and switch to smaller exact stores when memory runs low; "
-        "with --allow-lossy, to lossy stores too");
+    return plain_value(v, "auto",
+                       "start with full, and switch to smaller exact stores when memory runs "
+                       "low, or also to lossy ones with --allow-lossy");
   const struct store_kind *kind = store_kinds[i - 1];
   if (kind == NULL)
     return false;
@@ -54,13 +53,12 @@ static bool store_value(uint32_t i, struct method_value *v) {
   if (kind->has & STORE_REBUILDS) {
     snprintf(v->form, sizeof v->form, "%s[:WORD+...]", kind->name);
     snprintf(v->argument, sizeof v->argument,
-             "WORD: cache=N, anchors=N, shorten, numbers, forward, backward, actions; "
-             "docs/background/memory.md");
+             "WORD: cache=N, anchors=N, shorten, numbers, forward, backward or actions");
   }
   if (kind->has & STORE_SPELLS) {
     snprintf(v->form, sizeof v->form, "%s[:collapse|:bytes]", kind->name);
     snprintf(v->argument, sizeof v->argument,
-             "its letters are collapsed components (the default) or single bytes");
+             "it reads a state by components (collapse, the default) or by bytes");
   }
   if (kind->max_parameter > 0)
     snprintf(v->argument, sizeof v->argument, "N: %s, %u to %u%s", kind->parameter,
@@ -81,8 +79,8 @@ static bool forget_value(uint32_t i, struct method_value *v) {
   } else if (kind->traits & FORGET_EVICTS) {
     snprintf(v->form, sizeof v->form, "%s[:pilot[=N]][,size=N]", kind->name);
     snprintf(v->argument, sizeof v->argument,
-             "pilot: a first search of at most N states infers invariants, so more states can "
-             "be deleted");
+             "with pilot, a first search of at most N states finds invariants that let it "
+             "delete more");
   } else if (kind->argument != NULL) {
     snprintf(v->form, sizeof v->form, "%s[:%s]", kind->name, kind->argument);
     snprintf(v->argument, sizeof v->argument, "%s: %s, %u to %u", kind->argument,
@@ -110,12 +108,13 @@ static void reduce_fill(const struct reduction_kind *kind, uint32_t number, bool
       v, kind->name,
       !forced ? kind->summary
       : chooses
-          ? "as above, even where it costs more time than it saves; needs less memory"
-          : "as above, but continue where states may be missed; the search is then partial");
+          ? "as above, but to save memory, keep all three strategies (local steps, process "
+            "sets and stubborn sets) even where they cost more time than they save"
+          : "as above, but do not stop if a transition leads back to the stack; the search may "
+            "then miss states");
   if (forced && chooses)
     snprintf(v->argument, sizeof v->argument,
-             "alone, chosen or stubborn instead of always: only local steps, process sets or "
-             "stubborn sets");
+             "por:alone, por:chosen and por:stubborn use only the first, second or third");
   if (kind->max_parameter == 0)
     snprintf(v->form, sizeof v->form, "%s%s", kind->name, force);
   else
@@ -140,7 +139,8 @@ static bool reduce_pair(uint32_t i, struct method_value *v) {
           !(kind->traits & REDUCTION_WITH_POR) || i-- > 0)
         continue;
       plain_value(v, reduction_kinds[c]->name,
-                  "both: the second reduction prunes the transitions that the first one keeps");
+                  "apply partial order reduction first, and then the second reduction to the "
+                  "transitions that remain");
       snprintf(v->form, sizeof v->form, kind->max_parameter > 0 ? "%s,%s:%u" : "%s,%s",
                reduction_kinds[c]->name, kind->name, kind->min_parameter);
       snprintf(v->word, sizeof v->word, "%.31s", v->form);
@@ -165,10 +165,12 @@ static bool reduce_value(uint32_t i, struct method_value *v) {
                "they are read again"},
       {"slice",
        "slicing: leave out the variables and message fields that cannot affect a verdict"},
-      {"join", "join the paths through an atomic sequence where they meet in the same state"},
-      {"calls", "remove a process as soon as it ends, if process numbers cannot matter"},
-      {"symmetry", "symmetry reduction: store one of the states that differ only by a renaming "
-                   "of processes; implies dead"}};
+      {"join", "where paths through an atomic sequence meet in the same state, continue only "
+               "one of them"},
+      {"calls", "remove a process as soon as it ends, if the model cannot notice that; helps "
+                "models that use run as a procedure call"},
+      {"symmetry", "symmetry reduction: if states differ only by a renaming of processes, "
+                   "store just one of them; implies dead"}};
   uint32_t at = sizeof plain / sizeof *plain;
   if (i < at)
     return plain_value(v, plain[i][0], plain[i][1]);

@@ -449,7 +449,7 @@ const struct rule rules[] = {
      "--store sorted --order bfs", false},
     {"sorted, reduction", defers_and_reduces,
      "--reduce {reduction} depends on how a state was reached, which --store {store} does not "
-     "tell",
+     "record",
      "use --reduce por, or another store", "--store sorted --reduce edge-lean",
      "--store sorted --reduce por", false},
 
@@ -662,13 +662,13 @@ const struct rule rules[] = {
      "--ltl []<>x==0 --fairness weak --reduce por", false},
 
     {"symmetry, fairness", renames_under_fairness,
-     "--fairness follows each process round a cycle, and --reduce symmetry renames them",
+     "--fairness must know which processes move in a cycle, and --reduce symmetry renames them",
      "use --reduce auto, or leave out --fairness",
      "--ltl []<>x==0 --fairness weak --reduce symmetry", "--ltl []<>x==0 --reduce symmetry",
      false},
     {"symmetry, methods", renames_related_states,
-     "--reduce symmetry renames each successor, which misleads edge-lean search, TNF, sleep "
-     "sets, predecessors, --progress and --order best",
+     "--reduce symmetry renames each successor, but edge-lean, tnf, sleep, predecessors, "
+     "--progress and --order best need the real one",
      "leave out one of them", "--reduce symmetry,edge-lean", "--reduce symmetry,por", false},
     {"symmetry, checks", renames_and_checks,
      "--self-check and --check, except --check symmetry, need successors that are not renamed",
@@ -714,11 +714,12 @@ const struct rule rules[] = {
      "use --reduce por, or {--threads 1|leave out --mpi}", "--threads 2 --reduce edge-lean",
      "--threads 2 --reduce por", false},
     {"threads, forgetting", threads_and_forgets,
-     "--forget {forget} decides by states that other {threads|ranks} may own",
+     "--forget {forget} must look at states that other {threads|ranks} may own",
      "use --forget cache, or {--threads 1|leave out --mpi}", "--threads 2 --forget in-degree",
      "--threads 2 --forget cache", false},
     {"threads, chain", threads_and_chains,
-     "--reduce chain deletes states that other {threads|ranks} rely on to end their cycles",
+     "--reduce chain deletes states that other {threads|ranks} need in order to stop at a "
+     "cycle",
      "leave out {one of them|that or --mpi}", "--threads 2 --forget cache --reduce chain",
      "--threads 2 --forget cache", false},
 

@@ -503,7 +503,7 @@ static bool automaton_load(struct store *s, struct sink *sink) {
 
 const struct store_kind store_automaton = {
     .name = "automaton",
-    .summary = "minimised automaton over state components; exact, and often the smallest",
+    .summary = "a minimised automaton that accepts the visited states; exact",
     .has = STORE_EXACT | STORE_SAVES | STORE_SPELLS,
     .samples = 1 << 9,
     .open = automaton_open,

@@ -245,7 +245,8 @@ static const struct store_deferral deferral = {
 
 const struct store_kind store_sorted = {
     .name = "sorted",
-    .summary = "sorted, compressed runs in memory and on disk; breadth-first; exact",
+    .summary = "compressed, sorted runs of states, in memory and on disk; only for "
+               "breadth-first search; exact",
     .has = STORE_EXACT | STORE_SAVES | STORE_DEFERS,
     .samples = 1 << 12,
     .open = sorted_open,

@@ -231,12 +231,9 @@ static void print_page(struct table *t, FILE *out) {
   struct method_value v;
   fputs("# Which methods go together\n\n"
         "This page is printed by `cairn --combinations`, which tries every combination.\n"
-        "How the methods work is in [parallel.md](../methods/parallel.md), "
-        "[memory.md](../methods/memory.md),\n"
-        "[reductions.md](../methods/reductions.md)\nand [liveness.md](../methods/liveness.md). "
-        "Where a formula, a claim "
-        "or labels ask for cycles, `--cycles` says how they are\nlooked for; `none` below is a "
-        "search for none, as for safety.\n",
+        "The manual explains the methods in background/search.md and background/memory.md.\n"
+        "`--cycles` chooses how a liveness check finds cycles. In its rows and columns,\n"
+        "`none` stands for a check that needs no cycles, such as that of safety.\n",
         out);
   for (uint32_t s = 0; s < DIMENSIONS; s++)
     if (method_value(dimensions[s].option, 0, &v))

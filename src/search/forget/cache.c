@@ -204,8 +204,8 @@ static uint32_t bits(const struct ts_shape *shape, const struct search_options *
 
 const struct forget_kind forget_cache = {
     .name = "cache",
-    .summary = "state caching: when memory is needed, evict expanded states with no unexpanded "
-               "descendants",
+    .summary = "state caching: evict expanded states when memory is needed, and expand them "
+               "again if the search returns to them",
     .traits = FORGET_ADOPTS | FORGET_EVICTS,
     .bits = bits,
     .open = open_method,

@@ -116,7 +116,8 @@ static void report(const struct forget *f, struct search_stats *stats) {
 
 const struct forget_kind forget_in_degree = {
     .name = "in-degree",
-    .summary = "delete a state after its last incoming transition; a first search counts them",
+    .summary = "count the transitions into each state in a first search, and then delete a "
+               "state once all of them have been taken",
     .traits = FORGET_ONCE | FORGET_COUNTS,
     .argument = "BITS",
     .argument_help = "use 2^BITS one-byte counters",

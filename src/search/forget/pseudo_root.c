@@ -419,8 +419,8 @@ static void report(const struct forget *f, struct search_stats *stats) {
 
 const struct forget_kind forget_pseudo_root = {
     .name = "pseudo-root",
-    .summary = "delete a state once all its predecessors are expanded; the model must support "
-               "computing them",
+    .summary = "delete a state once all its predecessors have been expanded; needs a model "
+               "whose predecessors Cairn can compute",
     .traits = FORGET_ONCE | FORGET_BACKWARD | FORGET_EVICTS,
     .bits = bits,
     .open = open_method,

@@ -218,8 +218,8 @@ static void report(const struct forget *f, struct search_stats *stats) {
 
 const struct forget_kind forget_sweep_line = {
     .name = "sweep-line",
-    .summary =
-        "sweep-line method: delete states with less progress than every unexpanded state",
+    .summary = "sweep-line method: delete states whose progress measure (--progress) is below "
+               "that of every unexpanded state",
     .traits = FORGET_CLASSES | FORGET_EVICTS,
     .bits = bits,
     .open = open_method,

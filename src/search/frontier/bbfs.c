@@ -18,7 +18,8 @@ static struct frontier *bbfs_open(const struct frontier_config *config) {
 
 const struct frontier_kind frontier_bbfs = {
     .name = "bbfs",
-    .summary = "bounded-width breadth-first search: W states of a level at a time",
+    .summary = "bounded-width breadth-first search: go on to the next level as soon as it "
+               "holds W states",
     .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_REFIRES,
     .argument = "W",
     .n_parameters = 1,

@@ -16,8 +16,8 @@ static struct frontier *by_gain_open(const struct frontier_config *config) {
 
 const struct frontier_kind frontier_by_gain = {
     .name = "best:pseudo-root",
-    .summary =
-        "best-first search: expand the state that frees the most states and adds the fewest",
+    .summary = "best-first search for --forget pseudo-root: expand the state that lets it "
+               "delete the most states and adds the fewest",
     .traits = FRONTIER_TREE | FRONTIER_GATHERS | FRONTIER_BY_GAIN,
     .open = by_gain_open,
     .add_gain = priority_add_gain,

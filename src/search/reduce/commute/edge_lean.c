@@ -50,7 +50,8 @@ static bool lean_serialize(struct reduction *r, struct sink *sink) {
 
 const struct reduction_kind reduction_edge_lean = {
     .name = "edge-lean",
-    .summary = "explore independent transitions in one order only",
+    .summary = "edge-lean search: take independent transitions in one order only, which saves "
+               "transitions but no states",
     .traits = REDUCTION_WITH_POR,
     .open = lean_open,
     .close = lean_close,

@@ -175,8 +175,9 @@ static bool sleep_failed(const struct reduction *r) {
 
 const struct reduction_kind reduction_sleep = {
     .name = "sleep",
-    .summary = "sleep sets: 1 is exact where tnf is; 2 is always exact, but computes the "
-               "target of every transition",
+    .summary =
+        "sleep sets, for --order dfs; sleep:1 stops if a transition leads back to the stack, "
+        "while sleep:2 suits every model but computes the target of every transition",
     .traits = REDUCTION_PATH | REDUCTION_ORDERED | REDUCTION_OBSERVES | REDUCTION_MAY_LOSE |
               REDUCTION_ALLOCATES | REDUCTION_WITH_POR,
     .min_parameter = 1,

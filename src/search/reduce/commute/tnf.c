@@ -227,8 +227,9 @@ static bool tnf_failed(const struct reduction *r) {
 
 const struct reduction_kind reduction_tnf = {
     .name = "tnf",
-    .summary = "explore only paths in trace normal form; exact if no transition leads back to "
-               "the stack",
+    .summary =
+        "trace normal forms, for --order dfs: of the paths that differ only in the order of "
+        "independent transitions, explore one; stops if a transition leads back to the stack",
     .traits = REDUCTION_PATH | REDUCTION_ORDERED | REDUCTION_OBSERVES | REDUCTION_MAY_LOSE |
               REDUCTION_ALLOCATES,
     .open = tnf_open,

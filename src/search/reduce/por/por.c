@@ -427,8 +427,8 @@ static bool por_serialize(struct reduction *r, struct sink *sink) {
 
 const struct reduction_kind reduction_por = {
     .name = "por",
-    .summary =
-        "partial order reduction: visits fewer states and preserves deadlocks and errors",
+    .summary = "partial order reduction: explore independent steps in one order instead of "
+               "all; preserves deadlocks and errors",
     .traits = REDUCTION_CHOOSES,
     .open = por_open,
     .close = por_close,
