@@ -5,7 +5,7 @@
 
 The formats of each version are pinned below, and a row is never edited. A trail has the oldest format that suffices,
 so the newest is the one that the program names when it refuses a later one. The format of checkpoints under MPI follows
-that of the others. The manual, the changelog and the extension must have the program's version.
+that of the others. README.md here, the changelog and the extension must have the program's version.
 """
 
 import argparse
@@ -51,7 +51,7 @@ def main():
     extension = json.loads((ROOT / "editors/vscode/package.json").read_text())["version"]
     checks = [
         (FORMATS.get(version) == found, f"{version} has the formats {found}: raise the version, and add a row for it"),
-        (row in (ROOT / "docs/reference/checkpoints.md").read_text(), f"compatibility.md lacks the row {row}"),
+        (row in (ROOT / "tests/compat/README.md").read_text(), f"tests/compat/README.md lacks the row {row}"),
         (f"## {version}\n" in (ROOT / "CHANGELOG.md").read_text(), f"CHANGELOG.md has no section for {version}"),
         (extension == version, f"the extension has the version {extension}, and the program {version}"),
     ]
