@@ -1,14 +1,15 @@
 #!/usr/bin/env python3
-"""explain.py - writes docs/benchmarks/reports.md: five counterexamples of Cairn, Spin and Rumur.
+"""explain.py - compares five counterexamples of Cairn, Spin and Rumur.
 
-    explain.py --cairn BUILD/cairn [--page docs/benchmarks/reports.md]
+    explain.py --cairn BUILD/cairn [--folder build/reports] [--tsv bench/results/reports.tsv]
 
-Each model of bench/explain is there twice: as Promela, for Cairn and Spin, and in Murphi's language, for Rumur. Of what
-each tool prints the first ten nonempty lines are shown for one model, and a table sums up all five. A tool that is
-not installed is named, and the page is not written.
+Each model of bench/explain is there twice: as Promela, for Cairn and Spin, and in Murphi's language, for Rumur. What
+each tool prints is saved in the folder, and the TSV file sums it up; `figures.py --tables` copies that into the manual.
+If a tool is not installed, nothing is written.
 """
 
 import argparse
+import datetime
 import os
 import re
 import shutil
@@ -19,11 +20,11 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 MODELS = [
-    ("lock", "A wrong lock", "Both processes look at a flag before either sets it."),
-    ("philosophers", "Philosophers", "Each takes the left fork first, and they deadlock."),
-    ("buffer", "A buffer", "The writer's index is never taken modulo the size."),
-    ("counter", "A lost update", "Two processes increment a counter through local copies."),
-    ("handshake", "A handshake", "Both ask at once, and each waits for an answer that the other cannot give."),
+    ("lock", "A wrong lock"),  # Both processes look at a flag before either sets it.
+    ("philosophers", "Philosophers"),  # Each takes the left fork first, and they deadlock.
+    ("buffer", "A buffer"),  # The writer's index is never taken modulo the size.
+    ("counter", "A lost update"),  # Two processes increment a counter through local copies.
+    ("handshake", "A handshake"),  # Both ask at once, and each waits for an answer that the other cannot give.
 ]
 
 
@@ -34,7 +35,6 @@ def run(folder, *command):
 
 
 def cairn(program, name, folder):
-    """From the project's root, as the page shows the command."""
     path = f"bench/explain/{name}.pml"
     return run(ROOT, program, "check", path, "--trail", str(folder / f"{name}.trail"))
 
@@ -84,64 +84,37 @@ WHAT = {
     "handshake": (r"invalid end state|deadlock", (r"which does not match", None, None)),
 }
 
-SHOWN = "philosophers"
-
-
-def example(texts):
-    page = ["Cairn:", "", f"    $ build/cairn check bench/explain/{SHOWN}.pml | grep . | head -10"]
-    page += ["    " + line for line in first_lines(texts["Cairn"])]
-    page += ["", "At the end it shows where each process is, and what it waits for:", "", "```text"]
-    page += [line for line in texts["Cairn"].splitlines() if re.search(r" waits at | likewise ", line)] + ["```"]
-    for tool in ("Spin", "Rumur"):
-        page += ["", f"{tool}:", "", "```text"] + [line.replace("\t", "  ") for line in first_lines(texts[tool])] + ["```"]
-    return "\n".join(page) + "\n"
-
 
 def rows(name, title, texts):
     failed, causes = WHAT[name]
     for (tool, text), cause in zip(texts.items(), causes):
         found = "-" if cause is None else line_of(text, cause)
-        model = title if tool == "Cairn" else ""
-        yield f"| {model} | {tool} | {steps(tool, text)} | {len(first_lines(text, 10000))} | {line_of(text, failed)} | {found} |\n"
-
-
-HEAD = """# Five errors in three tools
-
-`bench/explain.py` generates this page, comparing Cairn, Spin {spin} and Rumur {rumur}.
-Spin's report is from `spin -run -i` and `spin -t -p -g -l`. Rumur checks a Murphi version, where
-one rule can replace several statements.
-
-{models}
-
-The table gives the first nonempty line that names the failure, and the first that shows its cause: the offending value,
-or what a process waits for. A dash means that only the state tells. Fewer lines are not always better,
-since a whole state can reveal the unexpected.
-
-| Model | Tool | Steps | Lines | Failure | Cause |
-| --- | --- | ---: | ---: | ---: | ---: |
-"""
+        yield f"{title}\t{tool}\t{steps(tool, text)}\t{len(first_lines(text, 10000))}\t{line_of(text, failed)}\t{found}\n"
 
 
 def main():
     options = argparse.ArgumentParser()
     options.add_argument("--cairn", required=True)
-    options.add_argument("--page", default=str(ROOT / "docs" / "benchmarks" / "reports.md"))
+    options.add_argument("--folder", type=Path, default=ROOT / "build" / "reports")
+    options.add_argument("--tsv", type=Path, default=ROOT / "bench" / "results" / "reports.tsv")
     options = options.parse_args()
     for tool in ("spin", "rumur", "cc"):
         if shutil.which(tool) is None:
-            sys.exit(f"{tool} is not installed: the page is left as it is")
+            sys.exit(f"{tool} is not installed: the results are left as they are")
     versions = {"spin": run(".", "spin", "-V").split()[2], "rumur": re.search(r"[\d.]+\d", run(".", "rumur", "--version")).group()}
-    models = "\n".join(f"- {title} (`bench/explain/{name}.pml`). {summary}" for name, title, summary in MODELS)
-    page = HEAD.format(models=models, **versions)
+    commit = run(ROOT, "git", "rev-parse", "--short=8", "HEAD").strip()
+    table = f"# make bench-reports: {datetime.date.today()}; commit {commit}; Spin {versions['spin']}, Rumur {versions['rumur']}\n"
+    table += "model\ttool\tsteps\tlines\tfailure\tcause\n"
+    options.folder.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory() as folder:
-        for name, title, _ in MODELS:
+        for name, title in MODELS:
             texts = {"Cairn": cairn(os.path.abspath(options.cairn), name, Path(folder)), "Spin": spin(name, Path(folder)),
                      "Rumur": rumur(name, Path(folder))}
-            page += "".join(rows(name, title, texts))
-            if name == SHOWN:
-                shown = example(texts)
-    page += "\nThese are the first ten lines for the philosophers.\n\n" + shown
-    Path(options.page).write_text(page.rstrip() + "\n")
+            table += "".join(rows(name, title, texts))
+            for tool, text in texts.items():
+                (options.folder / f"{name}-{tool.lower()}.txt").write_text(text)
+    options.tsv.write_text(table)
+    print(f"The reports are in {options.folder}.")
     return 0
 
 

@@ -1,4 +1,4 @@
-"""Turns the results of figures.py into the tables of the README and the manual.
+"""Turns the files in bench/results into the tables of the READMEs and the manual.
 
 In a page, the lines between `<!-- figures:NAME -->` and `<!-- end -->` are the text that TABLES[NAME] returns.
 """
@@ -14,15 +14,17 @@ import scaling
 from least_memory import METHODS, MODELS
 
 HEAD = "# make figures: "  # begins the first line of a file of results, before the date and the conditions
+AGAIN = "# again: "  # begins a line with the model, the method and the conditions of an entry that was measured later
 BLOCK = re.compile(r"^(<!-- figures:([\w-]+) -->\n).*?^(<!-- end -->)$", re.MULTILINE | re.DOTALL)
-PAGE = "docs/benchmarks/results.md"
+PAGE = "docs/background/measurements.md"
 LEAST_PARALLEL_STATES = 1_000_000  # a smaller search mostly measures the start of its threads
+LONG_SEARCH_MS = 50
 
 Row = dict[str, str]
 
 
 class Results:
-    """The files in a folder. Those that a table reads must all come from one run."""
+    """The files in a folder. Those of `make figures` must all come from one call of it."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -35,6 +37,16 @@ class Results:
         if not self.head.startswith(HEAD) or self.head_of(name) != self.head:
             sys.exit(f"error: {name}.tsv and hard.tsv in {self.folder} are not from one run: run `make figures`")
         return [row for row in public.rows_of(self.folder / f"{name}.tsv") if wanted.items() <= row.items()]
+
+    def separate_rows(self, name: str) -> list[Row]:
+        """The rows of a file that `make figures` does not renew."""
+        return public.rows_of(self.folder / f"{name}.tsv")
+
+    def measured_again(self, name: str) -> dict[tuple[str, str], str]:
+        """The conditions of the entries that `figures.py --again` has replaced, by model and method."""
+        lines = (self.folder / f"{name}.tsv").read_text(encoding="utf-8").splitlines()
+        notes = (line.removeprefix(AGAIN).split("\t") for line in lines if line.startswith(AGAIN))
+        return {(model, method): head for model, method, head in notes}
 
 
 def column(rows: Iterable[Row], name: str) -> list[float]:
@@ -60,9 +72,13 @@ def table(head: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
     return "\n".join("| " + " | ".join(map(str, cells)) + " |" for cells in [head, rule, *rows])
 
 
+def origin(head: str) -> str:
+    date, commit, *others = head.split("; ")
+    return f"at {commit}, on {date}: {'; '.join(others)}"
+
+
 def conditions(results: Results) -> str:
-    date, commit, machine, programs = results.head.removeprefix(HEAD).split("; ")
-    return f"This run is of {commit}, on {date}: {machine}; {programs}."
+    return f"`make figures` measured them {origin(results.head.removeprefix(HEAD))}."
 
 
 def time_to_verdict(results: Results) -> str:
@@ -216,7 +232,8 @@ def full_memory(results: Results) -> str:
 def full_memory_spin(results: Results) -> str:
     def cell(row: Row) -> str:
         extent = "all" if row["complete"] == "1" else "stops at"
-        return f"{extent} {int(row['states']):,} in {short(float(row['seconds']))} s"
+        disk = f", with {int(row['disk']) / 2**20:.0f} MiB on disk" if row["disk"] else ""
+        return f"{extent} {int(row['states']):,} in {short(float(row['seconds']))} s{disk}"
 
     return table(["States in 16 MiB", "Cairn", "Spin, `-DCOLLAPSE`", "Spin, `-DMA`"],
                  [[name, *(cell(ways[way]) for way in ("small", "collapse", "ma"))]
@@ -230,15 +247,49 @@ def least_memory(results: Results) -> str:
         choice = "†" * METHODS[row["method"]].index(row["options"])
         return f"**{row['mib']}**{choice} / {int(row['disk']) / 2**20:.0f} / {short(float(row['cpu_seconds']))}"
 
-    return table(["Method", *MODELS],
-                 [["million states", *(short(model.states / 1e6) for model in MODELS.values())],
-                  *([name, *(cell(*results.rows("least-memory", method=name, model=model)) for model in MODELS)]
-                    for name in METHODS)])
+    entries = table(["Method", *MODELS],
+                    [["million states", *(short(model.states / 1e6) for model in MODELS.values())],
+                     *([name, *(cell(*results.rows("least-memory", method=name, model=model)) for model in MODELS)]
+                       for name in METHODS)])
+    return "\n\n".join([entries, *(f"The entry for {method} on {model} was measured {origin(head)}."
+                                   for (model, method), head in results.measured_again("least-memory").items())])
 
 
 def least_memory_options(_: Results) -> str:
     return "\n".join(f"- {name}: " + "; ".join(f"`{options}`{'†' * i}" for i, options in enumerate(choices))
                      for name, choices in METHODS.items())
+
+
+def reductions(results: Results) -> str:
+    def line(language: str, option: str) -> list[object]:
+        rows, key = results.separate_rows(f"reductions-{language.lower()}"), re.sub(r"\W", "_", option)
+        long = [row for row in rows if float(row["search_ms"]) >= LONG_SEARCH_MS]
+        # The files round times to hundredths, so 0.00 stands for anything up to 0.005.
+        times = ([max(time, 0.005) for time in column(part, f"{key}_time")] for part in (rows, long))
+        return [f"{len(rows)} {language}", f"`{option}`",
+                *(f"{geometric_mean(shares):.2f}" for shares in (ratios(rows, f"{key}_states", "states"), *times))]
+
+    pan = geometric_mean(ratios(results.separate_rows("reductions-promela"), "pan_states", "states"))
+    return table(["Models", "`--reduce`", "States", "Time", "Time of long searches"],
+                 [line(language, option) for language in ("Promela", "BEEM")
+                  for option in ("por", "por:always", "merge,dead", "auto")]
+                 ) + f"\n\nSpin's default reductions keep {pan:.2f} of the states of the Promela models."
+
+
+def pseudo_root(results: Results) -> str:
+    rows = results.separate_rows("pseudo-root-beem")
+    keys = {"pseudo-root": "pseudo_root_pct", "pseudo-root:pilot": "pilot_pct", "in-degree": "in_degree_pct"}
+    return table([f"Mean of {len(rows)} models", "Peak stored states", "Relative CPU time"], [
+        [f"`--forget {name}`", f"{geometric_mean(column(rows, key)):.0f}%",
+         short(geometric_mean(column(rows, "cpu_ratio"))) if name == "pseudo-root" else ""]
+        for name, key in keys.items()])
+
+
+def reports(results: Results) -> str:
+    keys = ["model", "tool", "steps", "lines", "failure", "cause"]
+    entries = table([key.capitalize() for key in keys],
+                    [[row[key] for key in keys] for row in results.separate_rows("reports")])
+    return f"{entries}\n\n`make bench-reports` measured this {origin(results.head_of('reports').partition(': ')[2])}."
 
 
 def headlines(results: Results) -> str:
@@ -247,8 +298,7 @@ def headlines(results: Results) -> str:
     ways = max(full_memory_ways(results, "ma").values(), key=lambda model: int(model["small"]["states"]))
     spins = max(int(ways[way]["states"]) for way in ("collapse", "ma"))
     return table(["", "Cairn", "Spin"], [
-        ["[States of one large model](docs/benchmarks/full-memory.md#compared-with-spins-compression) "
-         "searched in 16 MiB of memory",
+        [f"[States of one large model]({PAGE}#compared-with-spins-compression) searched in 16 MiB of memory",
          f"{'all ' * (ways['small']['complete'] == '1')}{int(ways['small']['states']):,}, "
          f"with {int(ways['small']['disk']) / 2**20:.0f} MiB on disk", f"{spins:,}"],
         [f"[{len(small)} small models]({PAGE}#time-to-a-verdict), median time",
@@ -266,7 +316,8 @@ TABLES: dict[str, Callable[[Results], str]] = {
     "search-speed": search_speed, "event-rate": event_rate, "threads": threads, "ranks": ranks,
     "more-cores": more_cores, "deep-errors": deep_errors, "fences": fences, "nets": nets,
     "full-memory": full_memory, "full-memory-spin": full_memory_spin, "least-memory": least_memory,
-    "least-memory-options": least_memory_options}
+    "least-memory-options": least_memory_options, "reductions": reductions, "pseudo-root": pseudo_root,
+    "reports": reports}
 
 
 def fill(page: str, results: Results) -> str:

@@ -1,13 +1,15 @@
 #!/usr/bin/env python3
-"""Measures the figures of README.md, and of three pages in docs/benchmarks, and writes their tables.
+"""Measures the figures of the READMEs and of the manual, and writes their tables.
 
     bench/figures.py [--cairn PROGRAM] [--folder FOLDER]
+    bench/figures.py [--cairn PROGRAM] --again MODEL METHOD
     bench/figures.py --tables | --check
 
 The benchmarks run in turn, for up to three hours, and need an idle machine with two cores or more. The checkout
 must have no changes, because every file of results names the commit. Results collect in FOLDER (build/figures), so an
 interrupted run continues. They replace those in bench/results only when all are there.
 
+--again measures only one entry of the table of least memory, and stores it with its own commit.
 --tables only writes the tables from bench/results, and --check fails if that would change a page.
 """
 import argparse
@@ -25,11 +27,12 @@ from typing import NamedTuple
 
 import commands
 import figure_tables
+import least_memory
 import public
 
 RESULTS = public.ROOT / "bench/results"
-PAGES = [public.ROOT / "README.md",
-         *(public.ROOT / f"docs/benchmarks/{name}.md" for name in ("results", "full-memory", "least-memory"))]
+PAGES = [public.ROOT / name
+         for name in ("README.md", "bench/README.md", figure_tables.PAGE, "docs/background/results.md")]
 FENCES_MODEL, FENCES_RUNS = "field/qemu/tcg-exclusive.promela", 3
 LEAST_PAN_SECONDS = 0.2  # pan reports its time in hundredths of a second
 # Of these checks, scaling.py leaves out those that two cores decide too soon for an estimate.
@@ -135,22 +138,42 @@ def measure(cairn: Path, folder: Path) -> None:
         (RESULTS / file.name).write_text(text, encoding="utf-8")
 
 
+def measure_again(cairn: Path, model: str, method: str) -> None:
+    """Replaces a row of least-memory.tsv, and adds a comment with its conditions."""
+    methods = {name.strip("`"): name for name in least_memory.METHODS}
+    if model not in least_memory.MODELS or method not in methods:
+        sys.exit(f"error: the models are {', '.join(least_memory.MODELS)}; the methods are {', '.join(methods)}")
+    key, head = f"{model}\t{methods[method]}\t", conditions()
+    with tempfile.TemporaryDirectory() as folder:
+        row = least_memory.Bench(cairn, Path(folder)).line((model, methods[method]))
+    file = RESULTS / "least-memory.tsv"
+    lines = [row if line.startswith(key) else line for line in file.read_text(encoding="utf-8").splitlines()
+             if not line.startswith(figure_tables.AGAIN + key)]
+    lines.insert(1, f"{figure_tables.AGAIN}{key}{datetime.date.today()}; {head}")
+    file.write_text("\n".join(lines) + "\n", encoding="utf-8")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--cairn", type=Path, default="build/cairn")
     parser.add_argument("--folder", type=Path, default="build/figures")
-    parser.add_argument("--tables", action="store_true")
-    parser.add_argument("--check", action="store_true")
+    mode = parser.add_mutually_exclusive_group()
+    mode.add_argument("--again", nargs=2, metavar=("MODEL", "METHOD"))
+    mode.add_argument("--tables", action="store_true")
+    mode.add_argument("--check", action="store_true")
     args = parser.parse_args()
-    if not args.tables and not args.check:
+    if args.again:
+        measure_again(args.cairn.resolve(), *args.again)
+    elif not args.tables and not args.check:
         measure(args.cairn.resolve(), args.folder.resolve())
     results = figure_tables.Results(RESULTS)
     filled = {page: figure_tables.fill(page.read_text(encoding="utf-8"), results) for page in PAGES}
     for page, text in filled.items():
-        if not args.check:
-            page.write_text(text, encoding="utf-8")
-        elif text != page.read_text(encoding="utf-8"):
+        if text == page.read_text(encoding="utf-8"):
+            continue
+        if args.check:
             sys.exit(f"error: the tables of {page} differ from bench/results: run bench/figures.py --tables")
+        page.write_text(text, encoding="utf-8")
 
 
 if __name__ == "__main__":

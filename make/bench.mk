@@ -1,6 +1,6 @@
-# Benchmarks. See docs/background/results.md.
+# Benchmarks. See bench/README.md.
 #
-#   make figures        measures all figures of the README, that page and the two on memory, and writes the tables (3 hours, idle)
+#   make figures        measures most figures of the README and the manual, and writes their tables (3 hours, idle)
 #   make papers-full    `make papers` with larger sizes and the tables on public models; continues if interrupted
 #   make bench          speed on twelve public models, or on generated ones
 #   make bench-stores   every store beside Spin's, on the model of Spin's chapter on them
@@ -12,15 +12,15 @@
 #   make bench-promela  speed and memory beside Spin on thirteen models, and from text to verdict
 #   make bench-events   events per second beside Spin on every large Promela model: the mean and the worst
 #   make bench-plan     the automatic plan on one core, compared with spin -run on 26 cases
-#   make bench-hard     the plain command on large real models, on one and two cores and beside Spin, 60 s each
-#   make bench-large    the plain command on models of 10^7 states and more, in 2 GiB and 30 s each
-#   make bench-scaling  the plain command on the same models, estimated for 4, 16 and 64 cores
+#   make bench-hard     the default check on large real models, on one and two cores and beside Spin, 60 s each
+#   make bench-large    the default check on models of 10^7 states and more, in 2 GiB and 30 s each
+#   make bench-scaling  the default check on the same models, estimated for 4, 16 and 64 cores
 #   make bench-ranks    the same on two ranks against two threads, and the cost of a message
-#   make bench-audit    what the audit adds to the time of the plain command
+#   make bench-audit    what the audit adds to the time of the default check
 #   make bench-threads  one thread against two, and against Spin's multi-core modes
 #   make bench-prepare  time and memory from the text of a model to its first state
-#   make bench-methods  the figures of docs/background/results.md on reductions, caching and pseudo-root states
-#   make bench-reports  writes docs/background/results.md; needs Spin and Rumur
+#   make bench-methods  prints the figures on reductions, caching and pseudo-root states
+#   make bench-reports  compares five reports with Spin's and Rumur's, and saves them in build/reports; needs both tools
 #   make bench-split    time and memory of conform --split, up to a million lines
 #   make bench-timing   how a time limit is shared between two searches, and whether nets are read in linear time
 
@@ -116,3 +116,4 @@ bench-methods: has-models all
 
 bench-reports: all
 	@bench/explain.py --cairn build/cairn
+	@bench/figures.py --tables
