@@ -18,8 +18,9 @@ The lines at the head of a model say what comes out:
     // script: spin m.pml         likewise, commands for the real Spin on m.pml, and
     // script prints: pattern     what their output has
 
-Each model must show a difference. docs/reference/promela.md has to name each model, and no other ones. Where its row has
-an N or a W, there must be a note or a warning, and with an S, --spin must give Spin's figures.
+Each model must show a difference. differences/cases.ini has to describe each model, and no other ones, and
+docs/reference/spin-differences.md must be what tools/differences.py makes of it. Where a model's row has an N or a W,
+there must be a note or a warning, and with an S, --spin must give Spin's figures.
 """
 import argparse
 import json
@@ -34,7 +35,8 @@ sys.path.append(os.path.dirname(HERE))
 import spin_answers  # noqa: E402
 
 FOLDER = os.path.join(HERE, "differences")
-TABLE = os.path.join(HERE, "..", "..", "docs", "reference", "promela.md")
+TABLE = os.path.join(HERE, "..", "..", "docs", "reference", "spin-differences.md")
+GENERATOR = os.path.join(HERE, "..", "..", "tools", "differences.py")
 
 
 def read_head(path):
@@ -141,7 +143,8 @@ def main():
     parser.add_argument("models", nargs="*")
     args = parser.parse_args()
     args.cairn = os.path.abspath(args.cairn)
-    names = sorted(n for n in os.listdir(FOLDER) if not args.models or any(m in n for m in args.models))
+    names = sorted(n for n in os.listdir(FOLDER)
+                   if n.endswith(".pml") and (not args.models or any(m in n for m in args.models)))
     failed = 0
     with open(TABLE, encoding="utf-8") as f:
         manual = f.read()
@@ -152,10 +155,13 @@ def main():
         for line in found:
             print("FAIL %s: %s" % (name, line))
     if not args.models:
+        if manual != subprocess.run([sys.executable, GENERATOR], stdout=subprocess.PIPE, encoding="utf-8").stdout:
+            failed += 1
+            print("FAIL docs/reference/spin-differences.md is not up to date: tools/differences.py prints it")
         told = set(re.findall(r"`([\w-]+)\.pml`", manual))
         for name in sorted(told ^ {n.removesuffix(".pml") for n in names}):
             failed += 1
-            print("FAIL %s is not both in differences/ and in docs/reference/promela.md" % name)
+            print("FAIL %s is not both in differences/ and in docs/reference/spin-differences.md" % name)
     print("%d passed, %d failed" % (len(names) - failed, failed))
     return 1 if failed or not names else 0
 
