@@ -1,0 +1,40 @@
+/* A client waits forever while a heartbeat goes on, which is no deadlock (docs/tasks/liveness.md).
+ *
+ * cairn test: --property safety --expect verified
+ *          The server may drop the request, but some process can always move.
+ * cairn test: --claim answered --fairness weak --expect violated
+ * cairn test: --property progress --fairness weak --expect violated
+ *          A formula finds the flaw, and so does a progress label.
+ * cairn test: -D FIXED --claim answered --expect violated
+ *          Without fairness, the heartbeat may take every step.
+ * cairn test: -D FIXED --claim answered --fairness weak --expect verified
+ * cairn test: -D FIXED --property progress --fairness weak --expect verified */
+chan requests = [1] of { bit };
+chan replies = [1] of { bit };
+bit beat;
+
+active proctype client() {
+  do
+  :: requests!1;
+waits: replies?_;
+progress: skip
+  od
+}
+
+active proctype server() {
+end:
+  do
+  :: requests?_ -> replies!1
+#ifndef FIXED
+  :: requests?_ /* overloaded: it drops the request */
+#endif
+  od
+}
+
+active proctype heartbeat() {
+  do
+  :: beat = !beat
+  od
+}
+
+ltl answered { [] (client@waits -> <> client@progress) }
