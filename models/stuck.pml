@@ -1,9 +1,9 @@
 /* A client waits forever while a heartbeat goes on, which is no deadlock (docs/tasks/liveness.md).
  *
- * cairn test: --property safety --expect verified
+ * cairn test: --claim none --property safety --expect verified
  *          The server may drop the request, but some process can always move.
  * cairn test: --claim answered --fairness weak --expect violated
- * cairn test: --property progress --fairness weak --expect violated
+ * cairn test: --fairness weak --property progress --expect violated
  *          A formula finds the flaw, and so does a progress label.
  * cairn test: -D FIXED --claim answered --expect violated
  *          Without fairness, the heartbeat may take every step.
