@@ -34,8 +34,9 @@ def check_json_page_names_every_key(t):
     page = (Path(t.source) / "docs" / "reference" / "json.md").read_text()
     info = json.loads(t.run("info", "--json", "-", "m.dve").stdout)
     answer = t.check("m.dve")
-    for key in [*answer, *answer["states"], *answer["memory"], *answer["seconds"], *info]:
-        assert re.search(rf"`[^`]*\b{key}[.`]", page), f"docs/reference/json.md does not name {key}"
+    inner = [f"{outer}.{key}" for outer in ("states", "memory", "seconds") for key in answer[outer]]
+    for key in [*answer, *inner, *info]:
+        assert re.search(rf"(?m)^\| [^|]*`{re.escape(key)}`", page), f"docs/reference/json.md has no row for {key}"
 
 
 def check_json_when_rejected(t):
