@@ -37,10 +37,8 @@ try: setup-build
 	@$(MAKE) --no-print-directory configure
 	@ninja -C build program
 	@echo
-	@echo '$$ build/cairn check models/lock.pml --quiet'
-	@build/cairn check models/lock.pml --quiet; test $$? -eq 1
-	@echo '$$ build/cairn trail models/lock.pml lock.trail'
-	@build/cairn trail models/lock.pml lock.trail
+	@echo '$$ build/cairn check models/lock.pml'
+	@build/cairn check models/lock.pml; test $$? -eq 1
 	@echo '$$ build/cairn check models/lock.pml -D FIXED --quiet'
 	@build/cairn check models/lock.pml -D FIXED --quiet
 

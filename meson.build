@@ -109,8 +109,7 @@ install_data('src/transport/mpi.c', 'src/transport/ranks.h', install_dir: get_op
 
 install_data('README.md', 'CHANGELOG.md', 'LICENSE', 'NOTICE', install_dir: get_option('datadir') / 'doc/cairn')
 install_subdir('docs', install_dir: get_option('datadir') / 'doc/cairn',
-  exclude_directories: 'internals', exclude_files: 'architecture.md')
-meson.add_install_script('tools/manual.py', get_option('datadir') / 'doc/cairn')
+  exclude_files: 'architecture.md')
 install_subdir('models', install_dir: get_option('datadir') / 'doc/cairn', exclude_directories: '__pycache__')
 install_subdir('examples', install_dir: get_option('datadir') / 'doc/cairn')
 install_headers('include/cairn/cairn.h', 'include/cairn/model.h', subdir: 'cairn')

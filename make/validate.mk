@@ -1,4 +1,4 @@
-# Long runs that CI only samples. See docs/background/measurements.md.
+# Long runs that CI only samples. See tests/README.md.
 #
 #   make public-models  downloads the reference models, which most of these need, into public-models/
 #   make counts         counts of all reference models up to two million states, both compilers, every exact store

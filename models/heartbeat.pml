@@ -1,4 +1,4 @@
-/* A backup takes over when it has heard no heartbeat of the primary for T ticks (docs/start/modelling.md#deadlines).
+/* A backup takes over when it has heard no heartbeat of the primary for T ticks (docs/tasks/patterns.md#deadlines).
  *
  * cairn test: --expect verified
  *          The backup takes over after a crash, and only then.

@@ -1,4 +1,4 @@
-/* A server lends a resource to one client at a time, for TERM ticks (docs/start/modelling.md#time).
+/* A server lends a resource to one client at a time, for TERM ticks (docs/tasks/patterns.md#timers).
  *
  * cairn test: --expect verified
  *          Two clients never hold the lease at once, however long the system runs.

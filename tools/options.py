@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
 """options.py - prints docs/reference/options.md, the options of `cairn --man` and `cairn --help`.
 
-Both come from the table in src/options/options.def, so this page has every option. An option stands under its command,
-or in a common section if several commands take it.
+Both come from the table in src/options/options.def, so this page has every option, in the sections of the man page.
 
     options.py CAIRN > docs/reference/options.md
 """
@@ -16,11 +15,10 @@ from dataclasses import dataclass
 
 HEAD = """# Options
 
-The options of the [commands](commands.md) follow; `cairn spin` takes [Spin's](../guide/spin.md),
-and `cairn mutate` also [most of those of `check`](../guide/mutate.md).
-`tools/options.py` generates this page."""
+Each option is listed under the first [command](commands.md) that takes it, and those of `cairn check` begin with the
+common ones. `cairn spin` takes [Spin's options](../tasks/spin.md). Another page says
+[which search methods work together](combinations.md). `tools/options.py` generates this page."""
 
-SHARED = "Several commands"
 WIDTH = 120
 
 
@@ -74,18 +72,27 @@ def items(option: Option, earlier: list[Option]) -> Iterator[str]:
         yield from (item("  ", name, text) for name, text in option.values)
 
 
+def section(title: str, troff: str, earlier: list[Option]) -> str:
+    """The options of a command or of a group, or "" if it has none of its own."""
+    lines = []
+    for entry in troff.split(".TP\n")[1:]:
+        option = parse_option(entry.partition(".PP\n")[0])
+        lines += items(option, earlier)
+        earlier.append(option)
+    return f"{title}\n\n" + "\n".join(lines) if lines else ""
+
+
 def page(manual: str, usage: str) -> str:
-    entries = manual.partition("\n.SH OPTIONS\n")[2].partition("\n.SH ")[0].split(".TP\n")[1:]
-    options = [parse_option(entry) for entry in entries]
-    if not options:
+    sections, earlier = [HEAD], list[Option]()
+    for command, troff in re.findall(r"(?ms)^\.SH CAIRN (\w+)\n(.*?)(?=^\.SH )", manual):
+        own, *groups = troff.split(".SS ")
+        sections.append(section(f"## {command.lower()}", own, earlier) or ("## check" if groups else ""))
+        sections += [section("### " + group.partition("\n")[0], group, earlier) for group in groups]
+    if not earlier:
         sys.exit("error: the manual page has no options")
-    commands = re.findall(r"(?m)^\.B cairn (\w+)$", manual)
-    sections: dict[str, list[str]] = {title: [] for title in [*commands, SHARED]}
-    for i, option in enumerate(options):
-        sections[SHARED if len(option.commands) > 1 else option.commands[0]] += items(option, options[:i])
-    sections["Without a command"] = [item("", name, f"{text}.") for name, text in
-                                     re.findall(r"(?m)^  (--\S+(?: \S+)?)  +(.+)$", usage)]
-    return "\n\n".join([HEAD, *(f"## {title}\n\n" + "\n".join(lines) for title, lines in sections.items() if lines)])
+    sections.append("## Without a command\n\n" + "\n".join(
+        item("", name, f"{text}.") for name, text in re.findall(r"(?m)^  (--\S+(?: \S+)?)  +(.+)$", usage)))
+    return "\n\n".join(filter(None, sections))
 
 
 def output(cairn: str, option: str) -> str:

@@ -32,7 +32,7 @@ function examples() {
       title: `${name}: ${/^\/[/*] (.*?)(?:[:,.]| \(| with |$)/m.exec(text.replace(/, stage \d+ of \S+/, " –"))[1]}`, name, text,
       settings: { property: /cairn test: (--property \S+)/.exec(text)?.[1] ?? "" },
     }));
-  const linked = new Set([...read(GUIDES.modelling).matchAll(/\]\(\S*models\/(\S+?)\)/g)].map(([, name]) => name));
+  const linked = new Set([...(read(GUIDES.modelling) + read(GUIDES.patterns)).matchAll(/\]\(\S*models\/(\S+?)\)/g)].map(([, name]) => name));
   const stages = [...linked].flatMap(name => others.filter(other => other.name === name)).map(model => ({ ...model, group: "Guide to modelling" }));
   const inOrder = others.filter(({ name }) => !linked.has(name)).sort((a, b) => b.group.localeCompare(a.group) || a.name.localeCompare(b.name));
   return [...tutorial, ...stages, ...NEW.map(model => ({ ...model, group: "New", settings: {} })), ...inOrder];

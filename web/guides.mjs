@@ -3,7 +3,12 @@ import { basename } from "node:path";
 import { Marked } from "marked";
 import { join, split } from "shlex";
 
-export const GUIDES = { tutorial: "../docs/start/tutorial.md", modelling: "../docs/start/modelling.md", syntax: "src/syntax.md" };
+export const GUIDES = {
+  tutorial: "../docs/start/tutorial.md",
+  modelling: "../docs/start/modelling.md",
+  patterns: "../docs/tasks/patterns.md",
+  syntax: "../docs/start/syntax.md",
+};
 
 const escaped = text => text.replace(/[&<>"]/g, c => `&#${c.charCodeAt(0)};`);
 
@@ -22,12 +27,16 @@ export function guideOf(markdown, models) {
     html: () => "",
     image: () => "",
     link({ href, tokens }) {
-      const text = this.parser.parseInline(tokens), guide = /^(\w+)\.md/.exec(href)?.[1];
+      const text = this.parser.parseInline(tokens), guide = /(\w+)\.md/.exec(href)?.[1];
       if (models.includes(basename(href))) return `<button class="link" data-model="${basename(href)}">${text}</button>`;
       return guide in GUIDES ? `<button class="link" data-guide="${guide}">${text}</button>` : text;
     },
   };
   const html = new Marked({ renderer }).parse(markdown);
   const note = html.includes("data-options") ? '<p class="notice">Here, a model\'s name opens it in the editor, and Run starts a check.</p>' : "";
-  return note + html.split(/(?=<h2>)/).map(part => `<section>${part}</section>`).join("");
+  const sections = html.split(/(?=<h2>)/).map(part => `<section>${part}</section>`);
+  const examples = sections.findIndex(section => section.startsWith("<section><h2>Examples<"));
+  // The tables before the examples of the syntax fill one screen, without the introduction.
+  return examples < 0 ? note + sections.join("")
+    : `<div class="sheet">${sections.slice(1, examples).join("")}</div>${sections.slice(examples).join("")}`;
 }

@@ -1,4 +1,4 @@
-/* exit_status.h - the exit statuses of all commands (docs/reference/commands.md). */
+/* exit_status.h - the exit statuses of all commands (docs/start/reports.md). */
 #ifndef CAIRN_BASE_EXIT_STATUS_H
 #define CAIRN_BASE_EXIT_STATUS_H
 

@@ -1,7 +1,7 @@
 /* suite.h - parsing a suite file, which says what to measure.
  *
  * A line consists of tab-separated cells, and its first cell gives its kind.
- * docs/reference/commands.md describes the format. This module splits lines and checks each on its
+ * bench/README.md describes the format. This module splits lines and checks each on its
  * own; plan.h expands the variables in them.
  */
 #ifndef CAIRN_BENCH_SUITE_H

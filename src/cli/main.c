@@ -141,6 +141,9 @@ int main(int argc, char **argv) {
   system_set_name(argc > 0 ? argv[0] : "");
   signal(SIGPIPE, SIG_IGN);
   signal(SIGXFSZ, SIG_IGN); /* exceeding the file size limit makes the write fail instead */
+  if (argc == 3 && !spin_words_is_link(argc, argv) && strcmp(argv[1], "help") == 0 &&
+      options_help_topic(argv[2], stdout))
+    return finish(EXIT_OK);
   struct option_given *buffer = calloc((size_t)argc + 1, sizeof *buffer);
   if (buffer == NULL) {
     fputs("error: out of memory\n", stderr);

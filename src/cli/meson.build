@@ -18,14 +18,23 @@ installed_only = is_browser ? files('browser.c') : files(
   'spin/log.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/search.c', 'spin/spin.c',
   'spin/state.c', 'spin/table.c', 'spin/verify.c', 'spin/words.c',
 )
+topic_pages = {'promela': 'docs/start/syntax.md', 'patterns': 'docs/tasks/patterns.md', 'fairness': 'docs/tasks/liveness.md'}
+topic_words = []
+topic_files = []
+foreach name, page : topic_pages
+  topic_words += name + '=' + page
+  topic_files += files('../..' / page)
+endforeach
+topics = custom_target('topics', input: '../../tools/topics.py', output: 'topics.c', depend_files: topic_files,
+  command: [python, '@INPUT@', '@OUTPUT@', meson.project_source_root(), topic_words])
 # All but main(), which the top builds, so that the program is build/cairn.
-cli_lib = static_library('cli', installed_only, files(
+cli_lib = static_library('cli', installed_only, topics, files(
   'automaton.c', 'graph.c',
   'check/batch.c', 'check/check.c', 'check/child.c',
   'check/mpi_launch.c', 'check/remote.c', 'check/serve.c', 'check/side_by_side.c',
   'check/sizes.c', 'check/test_comments.c',
   'common/expand.c', 'common/option_file.c', 'common/supervisor.c',
-  'help/combinations.c', 'help/completion.c', 'help/help.c', 'help/manual.c',
+  'help/combinations.c', 'help/completion.c', 'help/groups.c', 'help/help.c', 'help/man_page.c', 'help/manual.c',
   'info/info.c',
   'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',
   'trail/display.c', 'trail/follow.c', 'trail/follow_print.c', 'trail/open_trail.c', 'trail/trail.c',

@@ -115,6 +115,11 @@ static void reduce_fill(const struct reduction_kind *kind, uint32_t number, bool
   if (forced && chooses)
     snprintf(v->argument, sizeof v->argument,
              "por:alone, por:chosen and por:stubborn use only the first, second or third");
+  if (!forced && kind->exact_from > 0)
+    snprintf(v->argument, sizeof v->argument, "%s",
+             number < kind->exact_from
+                 ? "stops if a transition leads back to the stack"
+                 : "suits every model, but computes the target of every transition");
   if (kind->max_parameter == 0)
     snprintf(v->form, sizeof v->form, "%s%s", kind->name, force);
   else

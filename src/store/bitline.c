@@ -3,7 +3,7 @@
  * As in bitstate.c, but the hash selects a line of 64 bytes, and 9-bit fields of derived hashes
  * select the bits in it (Putze, Sanders and Singler, "Cache-, hash- and space-efficient Bloom
  * filters", 2007). That costs one cache miss per state instead of k. Lines fill unevenly, which
- * lowers coverage; docs/background/results.md measures both effects.
+ * lowers coverage.
  *
  * For the estimate (bits/table.h), a new state looks visited with the mean, over all lines, of
  * the probability that k random bits of the line are set. During a migration the table is

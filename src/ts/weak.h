@@ -1,7 +1,7 @@
 /* weak.h - what reports need to know of a model that runs under weak memory.
  *
  * The front end has built the memory model into the transition system (ir/weak/weak.h), so no
- * search reads this. docs/architecture.md defines the terms.
+ * search reads this. src/README.md defines the terms.
  */
 #ifndef CAIRN_TS_WEAK_H
 #define CAIRN_TS_WEAK_H

@@ -42,9 +42,11 @@ class System:
 
 def check_the_manual_names_the_listed_packages(t):
     system = System(t)
-    for page, command, manager in [("install", "apt-get install", "apt"), ("ci", "apt-get install -y", "apt"),
-                                   ("install", "-c conda-forge", "conda"), ("install", "brew install", "brew")]:
-        named = re.findall(f"{command} (.*\n)", Path(t.source, f"docs/guide/{page}.md").read_text())
+    for page, command, manager in [("start/install", "apt-get install", "apt"),
+                                   ("tasks/ci", "apt-get install -y", "apt"),
+                                   ("start/install", "-c conda-forge", "conda"),
+                                   ("start/install", "brew install", "brew")]:
+        named = re.findall(f"{command} (.*\n)", Path(t.source, f"docs/{page}.md").read_text())
         assert named == [system.run(f"scripts/setup --list {manager} build")], (page, named)
     table = Path(t.source, "docs/start/install.md").read_text().split("| Debian package |")[1].split("\n\n")[0]
     named = {name for row in table.splitlines()[2:] for name in re.findall("`(.*?)`", row.split("|")[2])}

@@ -105,7 +105,7 @@ def check_it_comes_first_with_any_method(t):
 def check_the_advice_starts_from_it(t):
     out = t.run("check", t.file("m.pml", PLANTED[5][1]), "--max-states", "100000", status=3).stdout
     assert re.search(r"\n +sent +m.pml:3 +\d+ values from 0 to \d+; still growing\n", out), out
-    assert re.search(r"\nadvice +sent is still growing; bound it \(see docs/start/modelling.md#time\)\n +or try ", out), out
+    assert re.search(r"\nadvice +sent is still growing; bound it \(see docs/tasks/patterns.md#timers\)\n +or try ", out), out
     out = t.run("check", t.file("m.pml", PLANTED[3][1]), "--max-states", "100000", status=3).stdout
     assert re.search(r"\nadvice +lower the capacity of down, or send fewer different messages\n", out), out
 

@@ -120,7 +120,7 @@ def use_package(w, package):
     root = w.folder / "package"
     w.run("dpkg-deb", "--extract", str(package), str(root))
     doc = root / "usr" / "share" / "doc" / "cairn"
-    w.expect("the package has the manual", (doc / "docs" / "guide" / "tutorial.md").is_file())
+    w.expect("the package has the manual", (doc / "docs" / "start" / "tutorial.md").is_file())
     w.expect("and the notice of libtcc", "Lesser General Public License" in (doc / "copyright").read_text())
     use_without_clone(w, "package", root / "usr")
 

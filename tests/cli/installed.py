@@ -11,9 +11,11 @@ import subprocess
 import sys
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "docs"))
 from run import blocks, is_alike, lines_of  # noqa: E402
+from terminal import is_terminal_block, restore_omitted, shown_by  # noqa: E402
 
 NOBODY = 65534
 # The arguments of `cairn check`, the exit status and a part of the output.
@@ -37,12 +39,16 @@ class User:
         home.chmod(0o777)
         self.expect(f"cp -r '{models}' models", 0, "")
 
-    def shell(self, line: str, path: str | None = None) -> tuple[int, str]:
+    def settings(self, path: str | None = None) -> dict[str, Any]:
+        """The arguments that make a process the user's."""
         environment = {"PATH": path or f"{self.program.parent}:{os.defpath}", "HOME": str(self.home)}
         who = NOBODY if os.geteuid() == 0 else None
-        done = subprocess.run(["/bin/sh", "-c", line], cwd=self.home, env=environment, user=who, group=who,
-                              extra_groups=None if who is None else [], stdin=subprocess.DEVNULL, text=True,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=600)
+        return {"cwd": self.home, "env": environment, "user": who, "group": who,
+                "extra_groups": None if who is None else []}
+
+    def shell(self, line: str, path: str | None = None) -> tuple[int, str]:
+        done = subprocess.run(["/bin/sh", "-c", line], stdin=subprocess.DEVNULL, text=True, stdout=subprocess.PIPE,
+                              stderr=subprocess.STDOUT, timeout=600, **self.settings(path))
         return done.returncode, done.stdout
 
     def expect(self, line: str, status: int, part: str, path: str | None = None) -> None:
@@ -54,14 +60,18 @@ class User:
 def follow_tutorial(user: User, page: Path) -> None:
     """Every command works, and those after "$" print what the page shows."""
     commands = 0
-    for _, lines in blocks(page.read_text()):
+    for number, lines in blocks(page.read_text()):
         begins = r"\$ " if lines and lines[0].startswith("$ ") else "cairn "
         for part in re.split(f"(?m)^(?={begins})", "\n".join(lines)):
             line, _, printed = part.partition("\n")
             if not line.startswith(("$ ", "cairn ")):
                 continue
             commands += 1
-            status, shown = user.shell(f"exec 2>/dev/null; {line[2:]}" if line.startswith("$ ") else line)
+            if is_terminal_block(page.read_text(), number):
+                status, shown = shown_by(line[2:], **user.settings())
+                printed = "\n".join(restore_omitted(lines_of(shown)[:-1], lines_of(printed)[:-1]))
+            else:
+                status, shown = user.shell(f"exec 2>/dev/null; {line[2:]}" if line.startswith("$ ") else line)
             is_same = all(map(is_alike, lines_of(shown), lines_of(printed)))
             holds = status in (0, 1) and (not line.startswith("$ ") or is_same)
             user.report(f"{user.name}: the tutorial's {line}", holds, shown)
@@ -111,7 +121,7 @@ def use_ranks(user: User, prefix: Path) -> None:
 def use_installation(name: str, prefix: Path, home: Path, expect: Expect) -> None:
     doc = prefix / "share" / "doc" / "cairn"
     user = User(name, prefix / "bin" / "cairn", doc / "models", home, expect)
-    follow_tutorial(user, doc / "docs" / "guide" / "tutorial.md")
+    follow_tutorial(user, doc / "docs" / "start" / "tutorial.md")
     check_languages(user)
     use_threads(user)
     use_spin_link(user, prefix)

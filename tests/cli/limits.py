@@ -238,7 +238,7 @@ def check_a_want_of_memory_comes_with_advice(t):
             t.run("check", "--ltl", "[]<>P0.n<250", "--store", store, *words, "--max-states", "10", "m.dve", status=3)
         assert "automaton" not in said[said.index("advice  "):], said
     said = t.run("check", "--memory", t.room(35), "--max-states", "100", "m.dve", status=3).stdout
-    assert ("lower the model's bound on P0.n (see docs/start/modelling.md#time)\n"
+    assert ("lower the model's bound on P0.n (see docs/tasks/patterns.md#timers)\n"
             "            or try --reduce auto;\n            or a larger --max-states\n") in said, said
 
 

@@ -5,8 +5,11 @@
 """
 
 import re
+import shlex
+import shutil
 import subprocess
 import sys
+from pathlib import Path
 
 from harness import COMMANDS, LOCKS, ROUND, large, main, on_terminal
 
@@ -46,6 +49,25 @@ def check_the_long_help_has_all_options_and_the_names_that_they_take(t):
         found = re.search(rf"^--{option}: +(.*(?:\n {{16}}.*)*)", said, re.MULTILINE)
         assert found and names in re.split(r",\s+", found[1]), (option, said)
         assert "more" not in found[1]
+
+
+def check_help_prints_pages_of_the_manual(t):
+    for topic, words in [("promela", ["inline", "d_step", "for ("]), ("patterns", ["crash", "atomic"]),
+                         ("fairness", ["--fairness weak"])]:
+        assert topic in t.run("--help").stdout
+        said = t.run("help", topic).stdout
+        assert all(word in said for word in words) and not re.search(r"`|\]\(|\*\*|^\| ", said, re.M), said
+        assert all(len(line) < 80 or line.startswith("    ") for line in said.splitlines()), topic
+
+
+def check_the_man_page_is_divided_by_command(t):
+    manual = t.run("--man").stdout.replace("\\-", "-")
+    assert all(f"\n.SH CAIRN {command.upper()}\n" in manual for command in COMMANDS)
+    assert re.search(r"\.SS Common options\n\.TP\n\.B --invariant", manual) and "docs/README.md" in manual
+    examples = re.findall(r"(?m)^\.TP\ncairn (.*)", manual)
+    for name in ("lock.pml", "telephone.pml"):
+        shutil.copy(Path(t.source, "models", name), t.folder)
+    assert [t.run(*shlex.split(example), status=None).returncode for example in examples] == [1, 0, 0, 0]
 
 
 def check_the_long_help_begins_with_the_commands_own_options(t):

@@ -68,13 +68,6 @@ def check_the_stored_screens(t):
     assert not differences, "\n".join(differences)
 
 
-def check_the_manual_shows_a_stored_screen(t):
-    stored = (Path(t.source) / "tests" / "screens" / "lease.txt").read_text().splitlines()
-    page = (Path(t.source) / "docs" / "guide" / "counterexamples.md").read_text()
-    shown = page.partition("```text\n")[2].partition("```")[0].splitlines()
-    assert stored[0].removeprefix("$ ") in page and without_figures(shown).splitlines() == stored[1:], shown
-
-
 @large
 def check_every_example_fits(t):
     copy_models(t)

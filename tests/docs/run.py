@@ -5,16 +5,16 @@
 
 In blocks of code, a line that begins with "build/cairn", "cairn" or "$" is a command. It is run in a
 folder with models/, bench/ and examples/ and must not be refused; after "$" what follows in the block is its
-output, which must be the same but for times and bytes. A line with names in capitals, as MODEL, is a
+output, which must be the same but for times and bytes. In a block that is fenced as ```terminal, it runs on a terminal,
+and "..." stands for omitted lines. A line with names in capitals, as MODEL, is a
 synopsis. Everywhere, an option after "cairn COMMAND" is one of that command, `make` has the targets that are
-named, and files that are named are there. README.md and the tutorial show the model that they name; the one
-in dve.md is read. json.md has the keys of the JSON object. options.md is what tools/options.py prints, and has
-every option of the table. Relative links lead to existing headings and to files that are installed with the manual,
-and docs/README.md links to every page.
+named, and files that are named are there. The tutorial shows the model that it names, and the examples of syntax.md verify; the one
+in dve.md is read. The generated pages are what their scripts print, and options.md has every option of the table.
+Relative links lead to existing headings, and in the manual to files that are installed with it. docs/README.md links to
+every page. The pages beside the code have their links and names checked, and so has each page that the source names.
 """
 
 import argparse
-import json
 import os
 import re
 import shutil
@@ -24,6 +24,8 @@ import tempfile
 import time
 from pathlib import Path
 
+from terminal import is_terminal_block, restore_omitted, shown_by
+
 LOOSE = re.compile(r"[\d.,]+( (?:thousand|million|billion))? per second|[\d.,]+ (?:bytes|[KMG]iB)|[\d.]+ m?s\b")
 SYNOPSIS = re.compile(r"\b(?:MODEL|FILE|FORMULA|SUITE|EXPR|STRATEGY|LEVEL|NAME)\b|[\[…]{1}[:,A-Z]")
 # A run by hand ends at once, as nothing is typed.
@@ -31,9 +33,7 @@ REFUSED = 2
 
 
 def installed(root):
-    """The files and folders that meson.build installs side by side as the manual.
-
-    The internals count too, since tools/manual.py replaces the links to them."""
+    """The files and folders that meson.build installs side by side as the manual."""
     calls = re.findall(r"install_(?:data|subdir)\(([^()]*?)install_dir: get_option\('datadir'\) / 'doc/cairn'",
                        (root / "meson.build").read_text())
     return {root / name for call in calls for name in re.findall(r"'([^']+)'", call)}
@@ -99,10 +99,13 @@ def is_alike(a, b):
     return any(LOOSE.sub(mask, a) == LOOSE.sub(mask, b) for mask in ("#", lambda figure: "#".rjust(len(figure[0]))))
 
 
-def same_output(checked, where, command, shown):
-    done = checked.shell(command)
+def same_output(checked, where, command, shown, on_terminal=False):
+    real = (shown_by(command, cwd=checked.folder, env=checked.environment)[1] if on_terminal
+            else checked.shell(command).stdout)
     checked.run += 1
-    for is_now, was in zip(lines_of(done.stdout), lines_of("\n".join(shown))):
+    if on_terminal:
+        shown = restore_omitted(lines_of(real)[:-1], lines_of("\n".join(shown))[:-1])
+    for is_now, was in zip(lines_of(real), lines_of("\n".join(shown))):
         if not is_alike(is_now, was):
             checked.fail(where, command, f"prints   {is_now}\n    not      {was}")
             return
@@ -150,14 +153,14 @@ def check_target(checked, where, line):
             checked.fail(where, line, "the Makefile has no such target")
 
 
-def check_block(checked, page, number, lines):
+def check_block(checked, page, number, lines, on_terminal):
     for i, line in enumerate(lines):
         where = f"{page}:{number + i}"
         if line.startswith("$ "):
             ends = next((k for k in range(i + 1, len(lines)) if lines[k].startswith("$ ")), len(lines))
             known(checked, where, line)
-            same_output(checked, where, line[2:], lines[i + 1:ends])
-        elif re.match(r"(build/)?cairn ", line):
+            same_output(checked, where, line[2:], lines[i + 1:ends], on_terminal)
+        elif re.match(r"(build/)?cairn ", line) and not lines[0].startswith("$ "):
             one_command(checked, where, line)
         elif line.startswith("make "):
             check_target(checked, where, line)
@@ -200,6 +203,21 @@ def links(text):
                 yield number, target
 
 
+def is_installed(checked, file):
+    return not checked.installed.isdisjoint([file, *file.parents]) and file.name != "architecture.md"
+
+
+def check_named_pages(checked):
+    """The pages that messages, comments, models and scripts name."""
+    for folder in ("src", "include", "models", "examples", "make", "scripts", "web/src", "editors/vscode/src"):
+        for file in sorted(path for path in (checked.root / folder).rglob("*") if path.is_file()):
+            text = "" if file.suffix == ".md" else file.read_text(errors="replace")
+            for name, fragment in re.findall(r"\b((?:docs|src|tests|bench)/[\w/-]+\.md)(?:#([\w-]+))?", text):
+                page = checked.root / name
+                if not page.exists() or (fragment and fragment not in anchors(page.read_text())):
+                    checked.fail(file.relative_to(checked.root), name, "there is no such page or heading")
+
+
 def check_links(checked, page, text):
     here, linked = checked.root / page, set()
     for number, target in links(text):
@@ -208,28 +226,34 @@ def check_links(checked, page, text):
         linked.add(file)
         if not file.exists():
             checked.fail(f"{page}:{number}", target, "the link leads to no file")
-        elif checked.installed.isdisjoint([file, *file.parents]):
+        elif is_installed(checked, here) and not is_installed(checked, file):
             checked.fail(f"{page}:{number}", target, "the linked file is not installed: give its path in code font")
         elif fragment and file.suffix == ".md" and fragment not in anchors(file.read_text()):
             checked.fail(f"{page}:{number}", target, "the linked page has no such heading")
     if page == "docs/README.md":
-        for file in sorted(set(here.parent.rglob("*.md")) - linked - {here}):
+        for file in sorted(set(here.parent.rglob("*.md")) - linked - {here, here.parent / "architecture.md"}):
             checked.fail(page, str(file.relative_to(checked.root)), "the index does not link to this page")
 
 
 def check_models(checked, page, text):
     """The models that pages show."""
-    if page in ("README.md", "docs/start/tutorial.md"):
+    if page == "docs/start/tutorial.md":
         shown = re.search(r"\[(models/[\w.-]+)\]\([^`]*```promela\n(.*?)```", text, re.DOTALL)
         file = re.sub(r"//[^\n]*|/\*.*?\*/", "", (checked.root / shown.group(1)).read_text(), flags=re.DOTALL)
         if shown.group(2).split() != file.split():
             checked.fail(page, shown.group(1), "the model that is shown is not the one in the file")
-    if Path(page).name == "modelling.md":
-        stages = [path.read_text() for pattern in ("payment-*.pml", "lease.pml", "heartbeat.pml")
-                  for path in (checked.root / "models").glob(pattern)]
+    if Path(page).name in ("modelling.md", "patterns.md", "liveness.md"):
+        stages = [path.read_text() for path in (checked.root / "models").rglob("*.pml")]
         for shown in re.findall(r"```promela\n(.*?)```", text, re.DOTALL):
             if not any(shown in stage for stage in stages):
-                checked.fail(page, shown.split("\n")[0], "the excerpt is in none of the guide's models")
+                checked.fail(page, shown.split("\n")[0], "the excerpt is in none of the models")
+    if Path(page).name == "syntax.md":
+        examples = re.findall(r"```promela\n(.*?)```", text, re.DOTALL)
+        for shown in examples or ["no example"]:
+            (checked.folder / "shown.pml").write_text(shown)
+            checked.run += 1
+            if checked.shell("cairn check shown.pml").returncode != 0:
+                checked.fail(page, shown.split("\n")[0], "the example is not verified")
     if Path(page).name == "dve.md":
         shown = next(lines for _, lines in blocks(text) if any(line.startswith("system") for line in lines))
         (checked.folder / "shown.dve").write_text("\n".join(shown))
@@ -237,28 +261,13 @@ def check_models(checked, page, text):
 
 
 def check_keys(checked, page, text):
-    """docs/reference/json.md has the keys of the object of a search, all of them and no others."""
-    if Path(page).name != "json.md":
+    """docs/reference/json.md is up to date. tests/schema.py compares its source with each object that a test gets."""
+    if page != "docs/reference/json.md":
         return
-    table, documented = text.split("## `cairn check`")[1].split("\n## ")[0], set()
-    for cell in re.findall(r"^\| (`[^|]*) \|", table, re.MULTILINE):
-        before = ""
-        for key in re.findall(r"`([\w.]+)`", cell):
-            before = before + key if key.startswith(".") else key
-            documented.add(before)
-            before = before.split(".")[0]
-    checked.run += 2
-    given = set()
-    (checked.folder / "outside.pml").write_text("c_code { int n; }\ninit { c_code { n++; } }\n")
-    for model in ("outside.pml --allow-c",
-                  "models/mutex-wrong.dve", "models/philosophers.pnml --queries models/philosophers.xml",
-                  "models/order.pnml --property sound --plan-after 1"):
-        for key, value in json.loads(checked.shell(f"cairn check {model} --json -").stdout or "{}").items():
-            inside = isinstance(value, dict) and key not in documented or key == "error" and value
-            given |= {f"{key}.{part}" for part in value} if inside else set()
-            given |= {key} if not inside or key == "error" else set()
-    for key in sorted(documented ^ given):
-        checked.fail(page, key, "is not in the object" if key in documented else "is in the object, and not on the page")
+    checked.run += 1
+    if text != subprocess.run([sys.executable, checked.root / "tools/json_page.py"], stdout=subprocess.PIPE, text=True,
+                              timeout=120).stdout:
+        checked.fail(page, "tools/json_page.py", "prints another page: replace the file with its output")
 
 
 def check_options(checked, page, text):
@@ -286,7 +295,7 @@ def main():
     args = parser.parse_args()
     root = args.source.resolve()
     pages = args.page or ["README.md", "CHANGELOG.md", "CONTRIBUTING.md"] + sorted(
-        str(p.relative_to(root)) for p in (root / "docs").rglob("*.md"))
+        str(p.relative_to(root)) for folder in ("docs", "src", "tests", "bench") for p in (root / folder).rglob("*.md"))
     with tempfile.TemporaryDirectory() as folder:
         checked = Checked(args.cairn.resolve(), root, Path(folder), args.verbose)
         for page in pages:
@@ -297,7 +306,9 @@ def main():
             check_keys(checked, page, text)
             check_options(checked, page, text)
             for number, lines in blocks(text):
-                check_block(checked, page, number, lines)
+                check_block(checked, page, number, lines, is_terminal_block(text, number))
+        if not args.page:
+            check_named_pages(checked)
     print("\n".join(checked.wrong) + ("\n" if checked.wrong else "") +
           f"{len(pages)} pages, {checked.run} commands run, {checked.skipped} skipped, {len(checked.wrong)} failed")
     return 1 if checked.wrong else 0

@@ -75,7 +75,7 @@ def clone(target, *options):
 
 
 def guide(name):
-    return (ROOT / "docs/guide" / name).read_text()
+    return next((ROOT / "docs").glob(f"*/{name}")).read_text()
 
 
 def printed(page, start):

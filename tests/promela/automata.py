@@ -21,7 +21,7 @@ sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import sample  # noqa: E402
 from reference import CASES, SHARED, read_table  # noqa: E402
 
-# Where Cairn is right to differ: docs/reference/promela.md says more.
+# Where Cairn is right to differ: docs/reference/spin-differences.md says more.
 KNOWN = {"array-initialiser-after-a-statement.pml": "Spin sets element 0 only of an array declared after a statement"}
 STATE = re.compile(r"\tstate +(\d+) -\(tr +\d+\)-> state +(\d+)  \[id +(\d+) tp +\d+(?:,\d+)?(?: org +(\d+))?\]"
                    r" \[(.)(.)(.)(.)(.)\] .*? => (.*)")

@@ -26,7 +26,7 @@ from figures import complaints as contradictions  # noqa: E402
 from reference import SHARED, arguments, read_table  # noqa: E402
 import sample  # noqa: E402
 
-# Where Cairn is right to differ; docs/reference/promela.md says more.
+# Where Cairn is right to differ; docs/reference/spin-differences.md says more.
 INDEX = "an index out of range ends the branch; Spin goes on with element 0, and its search ends early"
 KNOWN = {"case-studies/fluke/src/test/syntax/ipcFunc.pr": INDEX, "case-studies/fluke/src/test/big/big.pr": INDEX}
 KINDS = {"assertion": "assertion", "invalid end state": "invalid-end-state"}

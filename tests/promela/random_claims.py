@@ -11,7 +11,7 @@ It finds no cycle in the last state of a run that ends either: where only Cairn 
 beside the others that moves permanently. An assertion of the model that Spin comes to first does not count as an error of the claim, if
 Cairn has it as a property of states: a claim that nothing breaks has no search.
 With --timeout claims are never claims that ask for timeout. Each of their states can always be left, in a single statement, without an assertion
-or an end, and a process asks for timeout as well: else Spin does not mean what it says (docs/reference/promela.md).
+or an end, and a process asks for timeout as well: else Spin does not mean what it says (docs/reference/spin-differences.md).
 Models that ask for _nr_pr are not drawn, as Spin counts the claim; an error of Spin's without a cycle in its trail does not count
 (it may take a state for one of its stack's that has left it, where a run has ended), nor does a search of it that went as deep as it may
 (it does not end where the claim goes round in an atomic sequence and the run has ended).

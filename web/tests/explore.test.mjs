@@ -202,16 +202,19 @@ scene("the guides open their models and run their checks, and the syntax fits a 
   await press(page, "Syntax");
   await sees(page, "#syntax", "eventually");
   await picture(page, "syntax");
-  assert(await page.locator("#syntax").evaluate(e => e.scrollHeight <= e.clientHeight && e.scrollWidth <= e.clientWidth));
+  assert(await page.locator("#syntax .sheet").evaluate(e => e.scrollHeight <= e.clientHeight && e.scrollWidth <= e.clientWidth));
+  await sees(page, "#syntax", "d_step");
   await press(page, "Tutorial");
   await page.locator('#tutorial [data-options$="--fairness strong"]').click();
   await sees(page, "#verdict", /verified.*under strong fairness/);
-  await press(page, "Modelling");
-  const stages = new Set(readFileSync(join(ROOT, "docs/start/modelling.md"), "utf8").match(/(?<=models\/)[\w-]+\.pml/g));
-  assert(stages.size >= 3);
-  for (const name of stages) {
-    await page.locator(`#modelling .link[data-model="${name}"]`).first().click();
-    await sees(page, "#tabs", name);
+  for (const [title, name, file] of [["Patterns", "patterns", "tasks/patterns.md"], ["Modelling", "modelling", "start/modelling.md"]]) {
+    await press(page, title);
+    const stages = new Set(readFileSync(join(ROOT, "docs", file), "utf8").match(/(?<=\]\(\.\.\/\.\.\/models\/)[\w-]+\.pml/g));
+    assert(stages.size >= 3);
+    for (const model of stages) {
+      await page.locator(`#${name} .link[data-model="${model}"]`).first().click();
+      await sees(page, "#tabs", model);
+    }
   }
   await picture(page, "guide");
 }, LAPTOP);

@@ -1,10 +1,12 @@
-/* help.c - help texts and the manual page (in troff), all printed from options.def.
+/* help.c - help texts, printed from options.def and from pages of the manual.
  *
  * A command's short help fits a screen of 24 lines and 80 columns. The long help lists all
  * options, and the values that they take. It begins with the command's own options; `check`
  * begins with its common ones, and has the others in groups.
  */
 #include "cli/help/help.h"
+#include "cli/help/groups.h"
+#include "cli/help/topics.h"
 #include "options/method_names.h"
 
 #include "base/terminal.h"
@@ -91,30 +93,6 @@ static void help_option(const struct option_entry *e, bool all, FILE *out) {
   fputc('\n', out);
 }
 
-/* The rare options of `check`. The last group has those that no other names. */
-static const struct {
-  const char *title, *names;
-} groups[] = {
-    {"Properties",
-     " claim-file no-deadlock keep-going fail-fast expect max-errors fail-vacuous vary-all "},
-    {"Output", " trail all-trails junit stats profile warn diagnostics force color help "},
-    {"Limits and long runs",
-     " threads mpi disk disk-folder checkpoint resume max-states max-depth max-visits "},
-    {"Promela", " include no-xr-xs send-full end-queues allow-c link spin "},
-    {"Petri nets", " queries shortcuts token-bits underlying-net "},
-    {"Testing Cairn itself", " plan-after move-after check no-audit self-check "},
-    {"Search methods", ""}};
-enum { GROUPS = sizeof groups / sizeof *groups };
-
-static uint32_t group_of(const struct option_entry *e) {
-  char word[HELP_NAMES];
-  uint32_t g = 0;
-  snprintf(word, sizeof word, " %s ", e->name);
-  while (g + 1 < GROUPS && strstr(groups[g].names, word) == NULL)
-    g++;
-  return g;
-}
-
 static void help_option_of(enum command command, enum option option, bool all, FILE *out) {
   struct option_entry e = *options_entry(option);
   if (option == OPTION_VARY && command != COMMAND_CHECK && command != COMMAND_MUTATE) {
@@ -145,13 +123,11 @@ static bool is_rare(enum option option) {
 }
 
 static void help_check_in_groups(FILE *out) {
-  for (enum option i = 0; i < OPTIONS; i++)
-    if (takes(COMMAND_CHECK, i) && !is_rare(i))
-      help_option(options_entry(i), true, out);
-  for (uint32_t g = 0; g < GROUPS; g++) {
-    fprintf(out, "\n%s\n", groups[g].title);
+  for (uint32_t g = 0; groups_title(g) != NULL; g++) {
+    if (g > 0)
+      fprintf(out, "\n%s\n", groups_title(g));
     for (enum option i = 0; i < OPTIONS; i++)
-      if (takes(COMMAND_CHECK, i) && is_rare(i) && group_of(options_entry(i)) == g)
+      if (takes(COMMAND_CHECK, i) && groups_find(i) == g)
         help_option(options_entry(i), true, out);
   }
 }
@@ -225,7 +201,9 @@ void options_help(enum command command, bool all, FILE *out) {
   }
   fputs("\n", out);
   help_options(COMMAND_NONE, all, out);
-  fputs("\ncairn help COMMAND lists a command's options; start with cairn check MODEL\n", out);
+  fputs("\n", out);
+  fputs("Start with cairn check MODEL. See cairn help COMMAND|promela|patterns|fairness\n",
+        out);
 }
 
 void options_help_names(enum option option, FILE *out) {
@@ -251,97 +229,11 @@ void options_help_names(enum option option, FILE *out) {
   fputs(column > 0 ? "\n" : "", out);
 }
 
-/* ---- manual page ---- */
-
-/* Escapes text for troff: hyphens, backslashes, and a leading dot or quote. */
-static void man_text(const char *text, FILE *out) {
-  for (const char *c = text; *c != '\0'; c++) {
-    if (*c == '-')
-      fputs("\\-", out);
-    else if (*c == '\\')
-      fputs("\\e", out);
-    else if (c == text && (*c == '.' || *c == '\''))
-      fprintf(out, "\\&%c", *c);
-    else
-      fputc(*c, out);
-  }
-}
-
-static void man_option(enum option option, FILE *out) {
-  const struct option_entry *e = options_entry(option);
-  struct method_value v;
-  fputs(".TP\n.B ", out);
-  if (e->letter != '\0')
-    fprintf(out, "\\-%c, ", e->letter);
-  fputs("\\-\\-", out);
-  man_text(e->name, out);
-  if (e->kind != OPTION_FLAG)
-    fprintf(out, " \\fI%s\\fR", e->argument);
-  fputs("\n", out);
-  man_text(e->help, out);
-  fputs(".\n", out);
-  if (e->more[0] != '\0') {
-    man_text(e->more, out);
-    fputs("\n", out);
-  }
-  for (uint32_t i = 0; method_value(option, i, &v); i++) {
-    fputs(".br\n\\fB", out);
-    man_text(v.form, out);
-    fputs("\\fR: ", out);
-    man_text(v.summary, out);
-    fputs(v.argument[0] != '\0' ? "; " : "", out);
-    man_text(v.argument, out);
-    fputs(".\n", out);
-  }
-  if (e->fallback[0] != '\0') {
-    fputs(".br\nDefault: ", out);
-    man_text(e->fallback, out);
-    fputs(".\n", out);
-  }
-  fputs("Commands:", out);
-  const char *comma = "";
-  for (uint32_t i = 1; i < COMMANDS; i++)
-    if (e->commands >> i & 1) {
-      fprintf(out, "%s %s", comma, options_command((enum command)i)->name);
-      comma = ",";
+bool options_help_topic(const char *name, FILE *out) {
+  for (const struct topic *t = topics; t->name != NULL; t++)
+    if (strcmp(t->name, name) == 0) {
+      fputs(t->text, out);
+      return true;
     }
-  fputs(".\n", out);
-}
-
-void options_man(FILE *out, const char *version) {
-  fprintf(out, ".TH CAIRN 1 \"\" \"cairn %s\" \"User Commands\"\n.SH NAME\n", version);
-  fprintf(out, "cairn \\- ");
-  man_text(options_command(COMMAND_NONE)->summary, out);
-  fputs("\n.SH SYNOPSIS\n", out);
-  for (uint32_t i = 1; i < COMMANDS; i++) {
-    const struct command_entry *c = options_command((enum command)i);
-    fprintf(out, ".B cairn %s\n[\\fIoptions\\fR] \\fI%s\\fR\n.br\n", c->name, c->operands);
-  }
-  fputs(".SH DESCRIPTION\n"
-        "Cairn reads a model, visits every reachable state, and either proves the model's\n"
-        "properties or shows a counterexample. A search that stops at a limit is reported\n"
-        "as inconclusive, never as verified.\n.SH COMMANDS\n",
-        out);
-  for (uint32_t i = 1; i < COMMANDS; i++) {
-    const struct command_entry *c = options_command((enum command)i);
-    fprintf(out, ".TP\n.B %s \\fI%s\\fR\n", c->name, c->operands);
-    man_text(c->summary, out);
-    fputs(".\n", out);
-  }
-  fputs(".SH OPTIONS\n", out);
-  for (uint32_t i = 0; i < OPTIONS; i++)
-    if (options_entry((enum option)i)->commands != 1u << COMMAND_NONE)
-      man_option((enum option)i, out);
-  fputs(".SH EXIT STATUS\n"
-        ".TP\n.B 0\nThe search was exact and found no error. For other commands, success.\n"
-        ".TP\n.B 1\nA property is violated, or a random simulation reached an error.\n"
-        ".TP\n.B 2\nThe command line or the model has an error.\n"
-        ".TP\n.B 3\nInconclusive: a limit was reached, the search was interrupted, a property\n"
-        "of the model was not checked, a lossy store found no error, or the\n"
-        "output could not be written.\n"
-        ".SH EXAMPLES\n"
-        ".nf\ncairn check model.dve\n"
-        "cairn check \\-\\-invariant 'P_0.CS + P_1.CS <= 1' \\-\\-json \\- model.dve\n"
-        "cairn trail model.dve model.trail\n.fi\n",
-        out);
+  return false;
 }

@@ -17,7 +17,6 @@
 struct manual {
   FILE *out;
   int width, column;
-  bool fills;       /* troff's fill mode: source lines are joined and wrapped */
   bool expects_tag; /* the next line is the tag of a .TP paragraph */
   int indent;
 };
@@ -29,7 +28,7 @@ static void end_line(struct manual *m) {
 }
 
 static void put_word(struct manual *m, const char *word, size_t n) {
-  if (m->column > 0 && m->column + 1 + (int)n > m->width && m->fills)
+  if (m->column > 0 && m->column + 1 + (int)n > m->width)
     end_line(m);
   m->column += fprintf(m->out, "%*s%.*s", m->column == 0 ? m->indent : 1, "", (int)n, word);
 }
@@ -61,10 +60,10 @@ static void put_text(struct manual *m, char *line) {
     c += n;
     c += strspn(c, " ");
   }
-  if (!m->fills || m->expects_tag)
+  if (m->expects_tag) {
     end_line(m);
-  if (m->expects_tag)
     m->indent = 2 * MANUAL_INDENT;
+  }
   m->expects_tag = false;
 }
 
@@ -73,15 +72,16 @@ static void put_line(struct manual *m, char *line) {
     end_line(m);
     fprintf(m->out, "\n%s\n", line + 4);
     m->indent = MANUAL_INDENT;
+  } else if (strncmp(line, ".SS ", 4) == 0 || strcmp(line, ".PP") == 0) {
+    end_line(m);
+    fprintf(m->out, line[1] == 'S' ? "\n   %s\n" : "%s\n", line[1] == 'S' ? line + 4 : "");
+    m->indent = MANUAL_INDENT;
   } else if (strcmp(line, ".TP") == 0) {
     end_line(m);
     m->indent = MANUAL_INDENT;
     m->expects_tag = true;
   } else if (strcmp(line, ".br") == 0) {
     end_line(m);
-  } else if (strcmp(line, ".nf") == 0 || strcmp(line, ".fi") == 0) {
-    end_line(m);
-    m->fills = line[1] == 'f';
   } else if (strncmp(line, ".B ", 3) == 0) {
     put_text(m, line + 3);
   } else if (strncmp(line, ".TH", 3) != 0) {
@@ -93,7 +93,6 @@ void options_man_plain(FILE *out, const char *version) {
   const uint32_t columns = terminal_columns(out);
   struct manual m = {.out = out,
                      .width = columns == 0 ? MANUAL_COLUMNS : (int)columns,
-                     .fills = true,
                      .indent = MANUAL_INDENT};
   char *text = NULL;
   size_t size = 0;

@@ -1,6 +1,6 @@
 /* job.h - a job opens the attempts at its tasks, audits and judges them, and repeats them.
  *
- * Its parts have their own headers, and docs/architecture.md lists who owns them. The thread
+ * Its parts have their own headers, and src/driver/README.md lists who owns them. The thread
  * that has opened the job owns all of it. Other threads get a struct job_run for
  * job_run_search(), a partition of the leader, or the symbolic engine, and never the job.
  */

@@ -1,7 +1,7 @@
 /* sharing.h - one search for safety and for all formulas of the form `[] p`.
  *
  * This module attaches riders (riders.h) to an attempt and collects its findings;
- * shared_results.h turns those into answers. See docs/background/search.md.
+ * shared_results.h turns those into answers. See src/search/PROOFS.md.
  */
 #ifndef CAIRN_DRIVER_JOB_SHARING_H
 #define CAIRN_DRIVER_JOB_SHARING_H

@@ -2,7 +2,7 @@
  * stages.h.
  *
  * A task begins with its first search. If that is cut short, the main search starts again with
- * every sound reduction. See docs/background/search.md.
+ * every sound reduction. See src/driver/README.md.
  *
  * Partial order reduction gains less under weak fairness, and is unsound under strong fairness.
  * But a property that holds on all runs holds on the fair ones, so the reduced search ignores

@@ -1,5 +1,5 @@
 /* schedule.h - runs the main search of one task, the *leader*, and in its pauses gives cores
- * and time to the activities (activity.h). docs/architecture.md has the timeline. */
+ * and time to the activities (activity.h). src/driver/README.md has the timeline. */
 #ifndef CAIRN_DRIVER_SCHEDULE_SCHEDULE_H
 #define CAIRN_DRIVER_SCHEDULE_SCHEDULE_H
 

@@ -1,5 +1,5 @@
 /* locks.c - decides which accesses are locked in this reading, and which channel operations are
- * fences. docs/tasks/weak-memory.md has the rules, and steps.h the terms.
+ * fences. src/ir/weak/README.md has the rules, and steps.h the terms.
  *
  * weak_revised() records that the model depends on its answer, so it is asked last.
  */

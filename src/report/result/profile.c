@@ -154,7 +154,7 @@ void profile_print(const struct outcome *run, FILE *out) {
 
 /* ---- advice ---- */
 
-#define ON_CLOCKS " (see docs/start/modelling.md#time)"
+#define ON_CLOCKS " (see docs/tasks/patterns.md#timers)"
 
 /* Sentences, the most useful first. */
 struct remarks {

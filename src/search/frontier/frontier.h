@@ -107,7 +107,7 @@ struct frontier_kind {
   const char *name, *summary;
   unsigned traits;
   /* The default replacement strategy for state caching in this order (measured in
-   * docs/background/results.md). NULL means STRATEGY_DEFAULT. */
+   * bench/README.md). NULL means STRATEGY_DEFAULT. */
   const char *strategy;
   const char *argument;  /* the help text after "name:", such as "W"; or NULL */
   uint32_t n_parameters; /* the exact count of numbers after the colon */

@@ -1,7 +1,7 @@
 /* estimate.c - estimates the size of each store during a search, and picks the next one. See
  * estimate.h.
  *
- * docs/background/measurements.md compares the estimates with real sizes, as measured by
+ * bench/README.md compares the estimates with real sizes, as measured by
  * bench/estimates.py.
  */
 #include "search/migration/estimate.h"

@@ -2,7 +2,7 @@
  *
  * After Stern and Dill, "Parallelizing the Murphi Verifier" (CAV 1997). Each partition is an
  * ordinary search with its own store, queue and share of the budget, and sends every successor
- * to the partition that owns it. docs/background/search.md explains the method; team.h the
+ * to the partition that owns it. src/search/README.md explains the method; team.h the
  * files.
  */
 #ifndef CAIRN_SEARCH_PARALLEL_PARALLEL_H

@@ -26,7 +26,6 @@
  * second half of the sample. Without that test, models with thousands of levels (brp,
  * train-gate), whose first states are not representative, take half as much memory again.
  *
- * See docs/background/results.md for measurements.
  */
 #include "store/parts/halves.h"
 

@@ -5,7 +5,7 @@
  * process can stop, and an escape is the right-hand side of an unless. The automaton matches
  * that of Spin's verifier state by state, because a model's state count depends on it. Only
  * some labels and the place of some else statements differ, unless --spin is given.
- * docs/reference/promela.md explains the consequences for a model's author.
+ * src/lang/README.md explains the consequences for a model's author.
  *
  *   kind    represents                        is a step
  *   STEP    a simple statement                always

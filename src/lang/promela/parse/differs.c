@@ -2,7 +2,8 @@
  * remark.h.
  *
  * Only differences visible in the text are reported here. Those that depend on the execution
- * become model errors with their own messages. docs/reference/promela.md lists them all.
+ * become model errors with their own messages. docs/reference/spin-differences.md lists them
+ * all.
  */
 #include "lang/promela/parse/parser.h"
 #include "lang/promela/parse/remark.h"

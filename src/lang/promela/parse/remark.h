@@ -1,8 +1,8 @@
 /* remark.h - remarks on where Spin departs from its own language reference.
  *
  * Cairn follows the reference, so its counts and verdicts may differ from Spin's for such
- * constructs; docs/reference/promela.md lists them. A remark is reported once per source
- * position, even in an inline that is called twice. An option turns remarks off.
+ * constructs; docs/reference/spin-differences.md lists them. A remark is reported once per
+ * source position, even in an inline that is called twice. An option turns remarks off.
  */
 #ifndef CAIRN_LANG_PROMELA_PARSE_REMARK_H
 #define CAIRN_LANG_PROMELA_PARSE_REMARK_H

@@ -175,9 +175,7 @@ static bool sleep_failed(const struct reduction *r) {
 
 const struct reduction_kind reduction_sleep = {
     .name = "sleep",
-    .summary =
-        "sleep sets, for --order dfs; sleep:1 stops if a transition leads back to the stack, "
-        "while sleep:2 suits every model but computes the target of every transition",
+    .summary = "sleep sets, for --order dfs",
     .traits = REDUCTION_PATH | REDUCTION_ORDERED | REDUCTION_OBSERVES | REDUCTION_MAY_LOSE |
               REDUCTION_ALLOCATES | REDUCTION_WITH_POR,
     .min_parameter = 1,
