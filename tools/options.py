@@ -16,7 +16,8 @@ from dataclasses import dataclass
 HEAD = """# Options
 
 Each option is listed under the first [command](commands.md) that takes it, and those of `cairn check` begin with the
-common ones. `cairn spin` takes [Spin's options](../tasks/spin.md). Another page says
+common ones. `cairn mutate` also takes most options of `cairn check`; `cairn help mutate` lists them.
+`cairn spin` takes [Spin's options](../tasks/spin.md). Another page says
 [which search methods work together](combinations.md). `tools/options.py` generates this page."""
 
 WIDTH = 120

@@ -143,9 +143,9 @@ static bool reduce_pair(uint32_t i, struct method_value *v) {
       if (!(reduction_kinds[c]->traits & REDUCTION_CHOOSES) ||
           !(kind->traits & REDUCTION_WITH_POR) || i-- > 0)
         continue;
-      plain_value(v, reduction_kinds[c]->name,
-                  "apply partial order reduction first, and then the second reduction to the "
-                  "transitions that remain");
+      plain_value(v, reduction_kinds[c]->name, "apply partial order reduction first");
+      snprintf(v->argument, sizeof v->argument, "then apply %s to the transitions that remain",
+               kind->name);
       snprintf(v->form, sizeof v->form, kind->max_parameter > 0 ? "%s,%s:%u" : "%s,%s",
                reduction_kinds[c]->name, kind->name, kind->min_parameter);
       snprintf(v->word, sizeof v->word, "%.31s", v->form);

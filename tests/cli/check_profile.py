@@ -105,7 +105,8 @@ def check_it_comes_first_with_any_method(t):
 def check_the_advice_starts_from_it(t):
     out = t.run("check", t.file("m.pml", PLANTED[5][1]), "--max-states", "100000", status=3).stdout
     assert re.search(r"\n +sent +m.pml:3 +\d+ values from 0 to \d+; still growing\n", out), out
-    assert re.search(r"\nadvice +sent is still growing; bound it \(see docs/tasks/patterns.md#timers\)\n +or try ", out), out
+    assert re.search(r"\nadvice +sent is still growing; bound it \(see docs/tasks/patterns.md#timers\)\n +or try ",
+                     out), out
     out = t.run("check", t.file("m.pml", PLANTED[3][1]), "--max-states", "100000", status=3).stdout
     assert re.search(r"\nadvice +lower the capacity of down, or send fewer different messages\n", out), out
 
@@ -136,7 +137,8 @@ active proctype client() { end: do :: jobs!0 :: jobs!1 :: jobs!2 :: jobs!3 od }
 def check_handlers_are_named_before_an_array(t):
     words = ["m.pml", "--plan", "none", "--max-states", "1500000"]
     t.file("m.pml", SERVERS % "")
-    assert re.fullmatch(r"in \d+ % of the states a process is midway through a handler or loop at lines 7-9 \(server\); "
+    assert re.fullmatch(r"in \d+ % of the states a process is midway through a handler or loop "
+                        r"at lines 7-9 \(server\); "
                         r"make it atomic \(this changes the model: it hides races\) or shorten seen, .* or try .*",
                         advice_of(t, *words)), advice_of(t, *words)
     t.file("m.pml", SERVERS % "atomic")
@@ -153,12 +155,14 @@ def check_a_process_that_waits_is_not_in_a_handler(t):
 
 @large
 def check_the_advice_fits_the_screen(t):
-    chain = [f"{t.source}/tests/faults/inputs/chain-with-failover.pml", "-D", "N=5", "-D", "WRITES=4", "-D", "CRASHES=2"]
+    chain = [f"{t.source}/tests/faults/inputs/chain-with-failover.pml",
+             "-D", "N=5", "-D", "WRITES=4", "-D", "CRASHES=2"]
     small = ["--memory", t.room(4), "--disk", "0", "--compiler", "tcc"]
     for words in (["--claim", "none", "--time", "3"], ["--claim", "finishes", "--fairness", "weak", *small],
                   ["--claim", "none", "--forget", "cache", *small]):
         advice = advice_of(t, *chain, *words)
-        assert re.search(r"at lines \d+-\d+.* \((node|master)\)", advice) and "changes the model" in advice and " or try " in advice, advice
+        assert re.search(r"at lines \d+-\d+.* \((node|master)\)", advice), advice
+        assert "changes the model" in advice and " or try " in advice, advice
 
 
 COUNTERS = """int n, copy; chan c = [1] of { int };
@@ -177,7 +181,8 @@ def check_a_counter_with_a_visible_bound_is_not_growing(t):
                  "n = (n < 1000000 -> n + 1 : 0); c!n", "n > -1000000 -> n = n - 2; c!n"]:
         assert trends(step) == {"n": "spreading", "copy": "spreading"}, step
     assert advice_of(t, "m.pml", "--max-states", "3000").startswith("lower the model's bound on n ")
-    for step in ["n >= 0 -> n++; c!n", "n < 1000000 -> n = n - 2; c!n", "n < 5 -> n++ :: n++; c!n", "n < 5 || n > 0 -> n++; c!n",
+    for step in ["n >= 0 -> n++; c!n", "n < 1000000 -> n = n - 2; c!n", "n < 5 -> n++ :: n++; c!n",
+                 "n < 5 || n > 0 -> n++; c!n",
                  "n <= copy -> n++; c!n", "n < copy + 2 -> n++; c!n", "n - copy < 2 -> n++; c!n",
                  "i = n; i++; n = i; i = 0; c!n", "if :: n == 0 :: else fi; n++; c!n", "for (i : 1 .. 3) { n++; c!n }"]:
         assert trends(step) == {"n": "growing", "copy": "growing"}, step

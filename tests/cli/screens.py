@@ -149,7 +149,8 @@ def check_each_property_has_one_line(t):
                        (["index.pml"], "undecided  it cannot be evaluated"),
                        (["index.pml", "--claim", "f"], "undecided  it cannot be evaluated"),
                        (["philosophers.pnml", "--property", "live"], "live"),
-                       (["lock.pml", "-DFIXED", "--ltl", "[] (inside == 7 -> busy)", "--fail-vacuous"], "--fail-vacuous"),
+                       (["lock.pml", "-DFIXED", "--ltl", "[] (inside == 7 -> busy)", "--fail-vacuous"],
+                        "--fail-vacuous"),
                        (["commit.pml", "-DDEAF", "-DN=4", "--fail-fast"], "not searched")]:
         lines = screen(t, *words)
         table = lines[lines.index("") + 1:next(i for i, line in enumerate(lines) if line.startswith("statistics"))]
@@ -160,7 +161,8 @@ def check_each_property_has_one_line(t):
 
 
 def check_an_instance_with_an_odd_value_is_not_folded(t):
-    t.file("m.pml", "byte epoch[5] = 1; active [5] proctype node() { byte e = (_pid == 3 -> 7 : 1); epoch[_pid] > e }\n")
+    t.file("m.pml", "byte epoch[5] = 1; active [5] proctype node() { byte e = (_pid == 3 -> 7 : 1);"
+                    " epoch[_pid] > e }\n")
     shown = t.run("check", "m.pml", status=1).stdout
     assert "likewise node[1], node[2] and node[4]" in shown and "epoch[3] is 1, e is 7\n" in shown, shown
 
@@ -205,6 +207,12 @@ def check_an_unexpected_message_comes_first(t):
     t.file("m.pml", "chan c = [1] of { bit }; active proctype a() { do :: empty(c) && full(c) od }\n"
                     "active proctype b() { c!0; c!1 } active proctype z() { do :: c?1 od }\n")
     assert re.findall(r"(\w)\[\d\] waits at", t.run("check", "m.pml", status=1).stdout) == ["z", "b", "a"]
+
+
+def check_a_lost_message_is_marked(t):
+    t.file("m.pml", "chan c = [1] of { byte }; init { c!1; c!2; assert(false) }\n")
+    shown = t.run("check", "m.pml", "--send-full", "lose", status=1).stdout
+    assert "c ! 1\n" in shown and "c ! 2 (lost: the channel is full)\n" in shown, shown
 
 
 def check_a_select_is_one_step(t):

@@ -175,7 +175,7 @@ void options_help(enum command command, bool all, FILE *out) {
       help_values(command, out);
     if (command == COMMAND_CHECK)
       fputs("Example: cairn check models/lock.pml -D FIXED --ltl '[] (inside <= 1)'\n"
-            "Exit: 0 verified, 1 violated, 2 usage or model error, 3 inconclusive\n",
+            "Exit: 0 verified, 1 violated, 2 invalid command or model, 3 inconclusive\n",
             out);
     if (command == COMMAND_MUTATE)
       fputs("A comment on its line accepts a change: /* cairn mutate: accept */\n"
@@ -183,10 +183,11 @@ void options_help(enum command command, bool all, FILE *out) {
             out);
     if (command == COMMAND_CONFORM)
       fputs("Example: cairn conform lock.pml run.log --ignore '^[0-9:.]+'\n"
-            "Exit: 0 conforms, 1 does not, 2 usage or model error, 3 inconclusive\n",
+            "Exit: 0 conforms, 1 does not, 2 invalid command or model, 3 inconclusive\n",
             out);
     if (command == COMMAND_COVER)
-      fputs("Exit: 0 all covered or unreachable, 2 usage or model error, 3 undecided\n", out);
+      fputs("Exit: 0 all covered or unreachable, 2 invalid command or model, 3 undecided\n",
+            out);
     if (command == COMMAND_TEST)
       fputs("A check is a comment such as /* cairn test: -D BROKEN --expect violated */\n"
             "Exit: 0 all passed, 1 unexpected verdict, 2 invalid check, 3 inconclusive\n",

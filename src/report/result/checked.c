@@ -110,11 +110,13 @@ struct parts {
   bool decided_claims, open_claims;
 };
 
-/* The parts that the searches have decided. */
+/* The parts that the searches have decided. None count if the search ended at an error. */
 static struct parts decided_parts(const struct outcome *run) {
   const bool is_whole =
       run->verdict != OUTCOME_INCONCLUSIVE || outcome_gate(run) == SEARCH_VERIFIED;
   struct parts p = {.decided_claims = true};
+  if (ended_early(run))
+    return (struct parts){0};
   if (run->n_claims == 0)
     return (struct parts){.faults = is_whole || run->faultless != NULL, .ends = is_whole};
   for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++) {
@@ -156,7 +158,7 @@ static const char *name_of_deadlocks(const struct outcome *run) {
 /* Prints the lines "checked" and "looked for", each if it has an item. */
 static void print_checked(const struct outcome *run, FILE *out) {
   const char *deadlocks = name_of_deadlocks(run);
-  const struct parts decided = ended_early(run) ? (struct parts){0} : decided_parts(run);
+  const struct parts decided = decided_parts(run);
   struct list checked = {out, "checked     ", 0}, open = {out, "looked for  ", 0};
   add_parts(run, decided, deadlocks, &checked);
   end_list(&checked);

@@ -437,9 +437,11 @@ static void print_notes(const struct steps *steps, uint32_t i) {
   for (struct inside_note note = {0}; inside_next(steps->inside, i, &note);) {
     const char *text = inside_text(steps->inside, &note, ", ");
     if (note.kind != TS_TRACE_PRINT) {
-      fprintf(steps->out, "%*s%s %c%s%s\n", steps_indent(steps), "",
+      fprintf(steps->out, "%*s%s %c%s%s%s\n", steps_indent(steps), "",
               inside_channel_name(&note).at, note.kind == TS_TRACE_SEND ? '!' : '?',
-              note.n_values == 0 ? "" : " ", text);
+              note.n_values == 0 ? "" : " ", text,
+              steps->details->transfer[i].kind == TS_LOSE ? " (lost: the channel is full)"
+                                                          : "");
       continue;
     }
     do {

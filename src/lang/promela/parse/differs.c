@@ -153,10 +153,10 @@ void promela_note_option(struct promela_parser *p, const struct promela_sequence
               ? "as in Spin, this label marks the location after the first step of the option, "
                 "however a process gets there"
           : promela_is_special(first->labels.at[i])
-              ? "while this option can be chosen control is at the selection; Spin "
+              ? "a process that waits to choose this option is not at its label; Spin "
                 "applies this label to the statement after the first, as --spin does "
                 "unless Spin refuses the model"
-              : "while this option can be chosen control is at the selection: only a "
+              : "a process that waits to choose this option is not at its label: only a "
                 "goto leads to this label, and Spin reports it as placed incorrectly",
           "put it in front of the selection to be at it there");
     const bool is_block = first->kind == PROMELA_BLOCK || first->kind == PROMELA_ATOMIC ||
