@@ -75,7 +75,7 @@ def items(option: Option, earlier: list[Option]) -> Iterator[str]:
 
 def section(title: str, troff: str, earlier: list[Option]) -> str:
     """The options of a command or of a group, or "" if it has none of its own."""
-    lines = []
+    lines: list[str] = []
     for entry in troff.split(".TP\n")[1:]:
         option = parse_option(entry.partition(".PP\n")[0])
         lines += items(option, earlier)

@@ -7,6 +7,7 @@
 
 #include "base/utf8.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -53,6 +54,7 @@ static uint32_t width_of(const char *text, size_t n);
 
 /* The text is a newline, or has none. The terminal breaks a line that is still too long. */
 static void count(struct terminal_fold *fold, const char *text, size_t n) {
+  assert(fold->columns > 0);
   if (n == 1 && *text == '\n') {
     fold->row += fold->column == 0 ? 1 : (fold->column + fold->columns - 1) / fold->columns;
     fold->column = 0;
