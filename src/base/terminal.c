@@ -56,7 +56,8 @@ static uint32_t width_of(const char *text, size_t n);
 static void count(struct terminal_fold *fold, const char *text, size_t n) {
   assert(fold->columns > 0);
   if (n == 1 && *text == '\n') {
-    fold->row += fold->column == 0 ? 1 : (fold->column + fold->columns - 1) / fold->columns;
+    for (fold->row++; fold->column > fold->columns; fold->column -= fold->columns)
+      fold->row++;
     fold->column = 0;
   } else {
     fold->column += width_of(text, n);
