@@ -225,7 +225,8 @@ static struct driver *resume(struct passes *p) {
 struct driver *driver_run(const struct driver_request *request) {
   const struct options *o = request->options;
   struct passes p = {.request = *request};
-  p.request.client.log = reporter_log_for(o, &request->client);
+  if (request->client.log == NULL)
+    p.request.client.log = reporter_log_for(o, &request->client);
   if (o->value[OPTION_RESUME].given)
     return resume(&p);
   if (!options_have_weak_memory(o) || o->problem[0] != '\0')

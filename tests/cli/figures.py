@@ -232,6 +232,13 @@ def check_a_log_gets_progress_at_growing_intervals(t):
 
 
 @large
+def check_a_log_gets_the_progress_of_each_size(t):
+    t.file("m.pml", "int x, y; init { do :: x < N -> x++ :: y < N -> y++ :: x > N -> break od }")
+    lines = logged(t, "m.pml", "--vary", "N=1000000,2000000", "--memory", "2G", "--plan", "none", "--time", "12")
+    assert [seconds // 10 for seconds, _ in lines] == [1], lines
+
+
+@large
 def check_a_log_gets_no_progress_unless_a_person_reads_it(t):
     words = [t.file("m.dve", ENDLESS), "--memory", "1G", "--engine", "explicit", "--time"]
     for more in (["9"], ["12", "--quiet"], ["12", "--diagnostics", "json"], ["12", "--diagnostics", "gcc"]):

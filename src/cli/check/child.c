@@ -4,6 +4,7 @@
 
 #include "cli/check/remote.h"
 #include "driver/driver.h"
+#include "driver/job/reporter.h"
 #include "driver/load/loader.h"
 #include "driver/plan/threads.h"
 
@@ -176,6 +177,16 @@ static void print_texts(const struct child *c, const struct options *o, struct d
   fflush(stdout);
 }
 
+/* Only a check that runs alone shows its progress. */
+static struct progress_client progress_client_of(const struct child *c) {
+  struct progress_client client = {0};
+  if ((c->hooks != NULL && c->hooks->prepare != NULL) || c->share.cores > 0)
+    return client;
+  client.terminal = isatty(STDERR_FILENO) ? stderr : NULL;
+  client.log = c->is_served ? NULL : reporter_log_for(c->o, &client);
+  return client;
+}
+
 /* Checks the model and sends the reply to `to`. */
 static void check_one(struct child *c, int to) {
   const double began = clock_now();
@@ -192,11 +203,9 @@ static void check_one(struct child *c, int to) {
   o.value[OPTION_JSON] = o.value[OPTION_JUNIT] = (struct option_value){0};
   take_share(&c->share, &o);
   bool has_withheld_trail = false;
-  const bool shows_progress =
-      hooks.prepare == NULL && c->share.cores == 0 && isatty(STDERR_FILENO);
   const struct driver_request request = {
       .options = &o,
-      .client.terminal = shows_progress ? stderr : NULL,
+      .client = progress_client_of(c),
       .mode.input = c->is_served  ? DRIVER_INPUT_MISSING
                     : c->is_first ? DRIVER_INPUT_OWN
                                   : DRIVER_INPUT_SHARED,

@@ -65,7 +65,7 @@ struct progress_client {
   /* Called about ten times per second, and returns false to stop the search; or NULL. */
   bool (*progress)(void *context, const struct search_stats *);
   void *context;
-  FILE *log; /* gets plain lines if there is no terminal; set by the driver */
+  FILE *log; /* gets whole lines if there is no terminal; if NULL, the driver may set it */
 };
 
 #endif
