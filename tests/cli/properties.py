@@ -167,5 +167,15 @@ def check_a_trail_replays_where_labels_were_checked_too(t):
                     t.run("trail", "m.pml", trail)
 
 
+def check_keep_going_keeps_an_error_when_time_runs_out(t):
+    """The first searches find the errors, and the main search of one property takes all the time."""
+    t.file("m.pml", "int a, b; active proctype p() { do :: a++ :: b++ od }\n"
+                    "ltl low { [] (a != 3) }\nltl high { [] (b != 4) }\n")
+    answer = t.timed(2, "m.pml", "--keep-going", "--plan", "auto", "--memory", "1G", status=1)[1]
+    assert {c["name"]: c["verdict"] for c in answer["claims"] if c["name"] in ("low", "high")} == {
+        "low": "violated", "high": "violated"}, answer["claims"]
+    assert len([name for name in t.files() if name.endswith(".trail")]) == 2, t.files()
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -112,19 +112,30 @@ static bool supersedes(const struct attempt *a, const struct attempt *kept) {
   return a->result.work > kept->result.work;
 }
 
+/* True if an attempt that leaves its task open should replace the kept one, which may be NULL.
+ * An error is worth most, if the attempt `is_cut` short of counting all for --keep-going. Any
+ * other error has not been confirmed. */
+static bool is_better(const struct attempt *a, const struct attempt *kept, bool is_cut) {
+  if (kept != NULL && kept->result.error.kind != SEARCH_NO_ERROR)
+    return false;
+  if (a->result.error.kind != SEARCH_NO_ERROR)
+    return is_cut && a->search.keep_going && a->result.limit != SEARCH_NO_LIMIT &&
+           a->plan->queries.n == 0;
+  return a->stage != PLAN_PROBE && (kept == NULL || supersedes(a, kept));
+}
+
 void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   assert(a == job->tasks.active);
   assert(a->suspended == NULL);
   struct job_task *task = tasks_of(&job->tasks, a);
   is_decisive &= !task->is_done;
+  const bool is_cut = !is_decisive;
   if (is_decisive) {
     tasks_discard(&job->tasks, (uint32_t)(task - job->tasks.at));
     is_decisive = confirm(job, a);
   }
   tasks_deactivate(&job->tasks, a);
-  const bool is_further = a->stage != PLAN_PROBE && a->result.error.kind == SEARCH_NO_ERROR &&
-                          (task->attempt == NULL || supersedes(a, task->attempt));
-  if (!is_decisive && (task->is_done || !is_further)) {
+  if (!is_decisive && (task->is_done || !is_better(a, task->attempt, is_cut))) {
     tasks_drop(&job->tasks, a);
     return;
   }
@@ -144,6 +155,20 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
       a->outcome.verdict != OUTCOME_VIOLATED) /* it will not be shown */
     search_result_trim(&a->result);
   reporter_show(&job->reporter);
+}
+
+void job_settle_errors(struct job *job) {
+  for (struct job_task *task = job->tasks.at; task < job->tasks.at + job->plan->n_tasks;
+       task++) {
+    struct attempt *a = task->attempt;
+    if (task->is_done || a == NULL || a->result.error.kind == SEARCH_NO_ERROR)
+      continue;
+    task->attempt = NULL;
+    if (job->stop.ended_by != SEARCH_NO_LIMIT)
+      a->result.limit = a->result.ended_by = job->stop.ended_by;
+    tasks_activate(&job->tasks, a);
+    job_keep(job, a, true);
+  }
 }
 
 /* The first witness takes the name that --trail gives, unless a counterexample has. */

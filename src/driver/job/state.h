@@ -79,6 +79,9 @@ void job_withdraw(struct job *, const char *complaint, const char *methods);
 
 /* job_keep.c */
 
+/* After the searches: an open task whose search has found an error, but has not counted all, is
+ * violated. */
+void job_settle_errors(struct job *);
 /* After the searches: writes the trails to the goals of --reachable. */
 void job_write_witnesses(struct job *);
 
