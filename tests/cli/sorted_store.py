@@ -239,13 +239,14 @@ def check_short_jobs_without_a_disk_get_as_far_as_one_run(t):
                  "--force", "--compiler", "tcc", "--memory", f"{kib}K", "--max-states", "180000",
                  "--checkpoint", "saved", "-q"]
         said = t.run("check", *words, status=3).stdout
-        if "memory" in said:
+        if "after 180,000 states" not in said:
             continue
         said, jobs = "time limit", []
         while "time limit" in said:
             said = t.run("check", *words, "--time", "0.11", *["--resume", "saved"] * bool(jobs), status=3).stdout
             jobs.append(said)
-            assert len(jobs) < 100 and "memory" not in said, (kib, jobs)
+            assert len(jobs) < 100, (kib, jobs)
+        assert "after 180,000 states" in said, (kib, jobs)
         n_in_tree += any("store tree" in job for job in jobs)
     if n_in_tree == 0:
         t.skip("the program has another size here, so no search migrates to `tree`")

@@ -256,7 +256,7 @@ static struct spin_result run_driver(struct round *r) {
   r->has_given_up = false;
   result.driver = driver_run(
       &(struct driver_request){.options = o,
-                               .client = {isatty(STDERR_FILENO) ? stderr : NULL, NULL, NULL},
+                               .client.terminal = isatty(STDERR_FILENO) ? stderr : NULL,
                                .mode = mode_of(r)});
   result.messages = spin_messages_take(&messages);
   o->messages = stdout; /* for a trail that cannot be written */
