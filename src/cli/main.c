@@ -125,10 +125,11 @@ static bool may_run_c(const struct options *o) {
     return false;
   const bool has_several = o->command == COMMAND_CHECK || o->command == COMMAND_TEST;
   for (uint32_t i = 0; i < o->n_operands && (i == 0 || has_several); i++) {
-    const struct language *language = language_of_file(o->operand[i]);
+    const char *path = options_operand(o, i);
+    const struct language *language = language_of_file(path);
     struct stat info;
     if (language != NULL ? (language->traits & LANGUAGE_IS_PROGRAM) != 0
-                         : stat(o->operand[i], &info) != 0 || !S_ISDIR(info.st_mode))
+                         : stat(path, &info) != 0 || !S_ISDIR(info.st_mode))
       return true;
   }
   return o->value[OPTION_ALLOW_C].given;

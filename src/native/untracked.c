@@ -173,11 +173,13 @@ static const struct ir_edge *only_edge(const struct ir_process *p, uint32_t loca
 static void mark_setup(struct untracked *u, const struct ir_process *p) {
   for (const struct ir_edge *e = only_edge(p, p->initial, 0); e != NULL;
        e = only_edge(p, e->to, 1))
-    for (const struct ir_effect *f = e->effect; f < e->effect + e->n_effects; f++)
+    for (uint32_t i = 0; i < e->n_effects; i++) {
+      const struct ir_effect *f = &e->effect[i];
       if (f->kind == IR_C_CODE)
         u->is_setup[f->fragment->number] = true;
       else if (f->kind == IR_RUN && f->process->max_instances == 1)
         mark_setup(u, f->process);
+    }
 }
 
 /* Cuts the regions into chunks and saves their current contents as the initial ones. */

@@ -79,7 +79,8 @@ static struct blocking blocking_places(const struct net_explainer *m, uint32_t t
                                        const uint8_t *state, struct arena *arena) {
   const struct net_arcs *in = &m->net->in, *below = &m->net->inhibitor;
   struct blocking b = {arena, "", "", 0};
-  for (const struct net_arc *a = in->at + in->start[t]; a < in->at + in->start[t + 1]; a++) {
+  for (uint32_t i = in->start[t]; i < in->start[t + 1]; i++) {
+    const struct net_arc *a = &in->at[i];
     const uint32_t has = net_tokens(m->layout, a->place, state);
     const char *place = m->net->place[a->place].name;
     if (has < a->weight)

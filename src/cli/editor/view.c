@@ -147,10 +147,12 @@ json_t *view_threads(struct debug_view *v) {
   json_t *threads = json_array();
   assign_ids(v);
   for (enum waiters_rank rank = 0; rank < WAITERS_RANKS; rank++)
-    for (const struct ts_waiter *p = v->processes.at; p < v->processes.at + v->processes.n; p++)
+    for (uint32_t i = 0; i < v->processes.n; i++) {
+      const struct ts_waiter *p = &v->processes.at[i];
       if (rank == (is_at_deadlock(v) ? waiters_rank(p) : 0))
         json_array_append_new(threads, json_pack("{sI so}", "id", id_of(v, p->process), "name",
                                                  rpc_text("%s", p->process)));
+    }
   return json_pack("{so}", "threads", threads);
 }
 

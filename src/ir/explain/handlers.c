@@ -95,11 +95,13 @@ static bool is_inner(const struct edge_index *g, uint32_t location) {
  * message, and assigns neither a sum, nor a local variable from other locals. */
 static bool may_poll(const struct edge_index *g, uint32_t edge) {
   const struct ir_edge *e = ir_original_edge(g->process, edge);
-  for (const struct ir_effect *x = e->effect; x < e->effect + e->n_effects; x++)
+  for (uint32_t i = 0; i < e->n_effects; i++) {
+    const struct ir_effect *x = &e->effect[i];
     if (x->kind == IR_ASSIGN &&
         (x->value->kind == IR_ADD || x->value->kind == IR_SUB ||
          (!is_shared(x->target, NULL) && !ir_any_subexpr(x->value, is_shared, NULL))))
       return false;
+  }
   return e->operation == NULL && is_inner(g, e->from) && is_inner(g, e->to);
 }
 

@@ -119,7 +119,8 @@ static struct parts decided_parts(const struct outcome *run) {
     return (struct parts){0};
   if (run->n_claims == 0)
     return (struct parts){.faults = is_whole || run->faultless != NULL, .ends = is_whole};
-  for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++) {
+  for (uint32_t i = 0; i < run->n_claims; i++) {
+    const struct outcome_claim *c = &run->claim[i];
     p.faults |= c->covers && (is_decided(c) || c->faultless != NULL);
     p.ends |= c->name == NULL && is_decided(c);
   }
@@ -139,10 +140,12 @@ static void add_parts(const struct outcome *run, struct parts p, const char *dea
   if (p.faults && has_trace(run->system))
     add_item(list, "the trace");
   uint32_t named = 0;
-  for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++)
+  for (uint32_t i = 0; i < run->n_claims; i++) {
+    const struct outcome_claim *c = &run->claim[i];
     if (c->name != NULL && !c->is_unsearched &&
         (is_decided(c) ? p.decided_claims : p.open_claims) && named++ < CHECKED_MAX_CLAIMS)
       add_item(list, c->description);
+  }
   add_rest(list, named);
   if (p.faults)
     add_item(list, "model errors");
@@ -176,8 +179,10 @@ static void print_checked(const struct outcome *run, FILE *out) {
 /* The outcome may be that of a claim, whose search does not look for deadlocks. */
 void outcome_print_safety(const struct outcome *run, FILE *out) {
   bool has_deadlocks = run->n_claims == 0 && run->ends_are_errors;
-  for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++)
+  for (uint32_t i = 0; i < run->n_claims; i++) {
+    const struct outcome_claim *c = &run->claim[i];
     has_deadlocks |= c->name == NULL && c->ends_are_errors;
+  }
   add_parts(run, (struct parts){.faults = true, .ends = true},
             has_deadlocks ? "deadlocks" : NULL, &(struct list){out, "", 0});
 }

@@ -59,12 +59,13 @@ static const char *word_of(const struct outcome_claim *c) {
 /* ---- what follows the verdict of a property ---- */
 
 static bool is_vacuous(const struct outcome *run, const struct outcome_claim *c) {
-  for (const struct outcome_finding *f = run->vacuity.at; f < run->vacuity.at + run->vacuity.n;
-       f++)
+  for (uint32_t i = 0; i < run->vacuity.n; i++) {
+    const struct outcome_finding *f = &run->vacuity.at[i];
     if (f->kind == OUTCOME_ASSERTION
             ? c->name == NULL
             : f->property < run->n_claims && c == &run->claim[f->property])
       return true;
+  }
   return false;
 }
 
@@ -198,7 +199,8 @@ static bool find_safety(const struct outcome *run, struct outcome_claim *safety)
                                    .limit = run->result->limit,
                                    .faultless = run->faultless,
                                    .is_shown = true};
-  for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++) {
+  for (uint32_t i = 0; i < run->n_claims; i++) {
+    const struct outcome_claim *c = &run->claim[i];
     if (c->name == NULL)
       return false;
     is_decided |= c->is_undecided

@@ -225,11 +225,13 @@ static bool idle_alike(const struct cycle_idler *a, const struct cycle_idler *b)
 static void print_idlers(const struct cycle *cycle, const struct cycle_idler *first,
                          const struct steps *steps) {
   struct roster names = {0};
-  for (const struct cycle_idler *i = cycle->idle; i < cycle->idle + cycle->n_idle; i++)
+  for (uint32_t j = 0; j < cycle->n_idle; j++) {
+    const struct cycle_idler *i = &cycle->idle[j];
     if (idle_alike(i, first) && i < first)
       return;
     else if (idle_alike(i, first))
       roster_add(&names, i->name);
+  }
   fprintf(steps->out, "%*s%s%s%s never move%s", steps_indent(steps), "",
           style_on(steps->color, STYLE_NAME), roster_text(&names).at, style_off(steps->color),
           names.n == 1 ? "s" : "");
@@ -293,7 +295,8 @@ void cycle_print(const struct cycle *cycle, const struct steps *steps) {
 
 static void write_untaken(const struct untaken *untaken, struct json *json) {
   json_open_array(json, "untaken", false);
-  for (const struct untaken_option *o = untaken->at; o < untaken->at + untaken->n; o++) {
+  for (uint32_t i = 0; i < untaken->n; i++) {
+    const struct untaken_option *o = &untaken->at[i];
     json_open_object(json, NULL, true);
     json_put_string(json, "process", o->process);
     steps_write_position(json, &o->position);

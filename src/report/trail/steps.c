@@ -98,11 +98,13 @@ static void print_custom_state(const struct steps *steps, const uint8_t *before,
 static bool is_out_of_scope(const struct ts_waiters *all, const struct ts_variable *v) {
   if (all == NULL || v->call == NULL)
     return false;
-  for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++)
+  for (uint32_t j = 0; j < all->n; j++) {
+    const struct ts_waiter *w = &all->at[j];
     for (uint32_t i = 0; i < w->n_blocked; i++)
       for (const struct ts_call *call = w->blocked[i].call; call != NULL; call = call->outer)
         if (call == v->call && v->scope.owner == w->owner)
           return false;
+  }
   return true;
 }
 
@@ -318,10 +320,14 @@ static const char *find_only_file(const struct steps *steps) {
   if (steps->folder == NULL || terminal_columns(steps->out) == 0 ||
       (int)strlen(steps_file(steps, steps->folder)) <= steps->columns / FILE_PART)
     return NULL;
-  for (const struct ts_action *a = shape->action; a < shape->action + shape->n_actions; a++)
-    for (const struct ts_mover *m = a->mover; m < a->mover + a->n_movers; m++)
+  for (uint32_t j = 0; j < shape->n_actions; j++) {
+    const struct ts_action *a = &shape->action[j];
+    for (uint32_t i = 0; i < a->n_movers; i++) {
+      const struct ts_mover *m = &a->mover[i];
       if (m->position.file != NULL && strcmp(m->position.file, steps->folder) != 0)
         return NULL;
+    }
+  }
   return steps->folder;
 }
 

@@ -155,7 +155,8 @@ static void print_lines(const struct ts_waiter *w, const struct ts_blocked *opti
 }
 
 static void print_options(const struct ts_waiter *w, const struct steps *steps, int indent) {
-  for (const struct ts_blocked *b = w->blocked; b < w->blocked + w->n_blocked; b++) {
+  for (uint32_t i = 0; i < w->n_blocked; i++) {
+    const struct ts_blocked *b = &w->blocked[i];
     if (count_sharing(w, b) == 0)
       continue;
     const bool has_statement = shows_statement(w, b);
@@ -242,7 +243,8 @@ enum waiters_rank waiters_rank(const struct ts_waiter *w) {
 
 void waiters_print_stuck(const struct ts_waiters *all, const struct steps *steps, int indent) {
   for (enum waiters_rank rank = 0; rank < WAITERS_IDLE; rank++)
-    for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++) {
+    for (uint32_t i = 0; i < all->n; i++) {
+      const struct ts_waiter *w = &all->at[i];
       if (waiters_rank(w) != rank)
         continue;
       if (steps->is_unfolded) {
@@ -255,9 +257,11 @@ void waiters_print_stuck(const struct ts_waiters *all, const struct steps *steps
 }
 
 static bool has_waiter(const struct ts_waiters *all, const char *process) {
-  for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++)
+  for (uint32_t i = 0; i < all->n; i++) {
+    const struct ts_waiter *w = &all->at[i];
     if (strcmp(w->process, process) == 0)
       return true;
+  }
   return false;
 }
 
@@ -265,11 +269,13 @@ static bool has_waiter(const struct ts_waiters *all, const char *process) {
 void waiters_print_idle(const struct ts_waiters *all, const struct waiters_removed *removed,
                         const struct steps *steps, int indent) {
   struct roster idle = {0}, ended = {0};
-  for (const struct ts_waiter *w = all->at; w < all->at + all->n; w++)
+  for (uint32_t i = 0; i < all->n; i++) {
+    const struct ts_waiter *w = &all->at[i];
     if (!waiters_is_stuck(w) && steps->is_unfolded)
       print_alone(all, w, steps, indent);
     else if (!waiters_is_stuck(w))
       roster_add(w->has_ended ? &ended : &idle, w->process);
+  }
   for (uint32_t i = removed == NULL ? 0 : removed->n; i > 0; i--)
     if (!has_waiter(all, removed->at[i - 1]))
       roster_add(&ended, removed->at[i - 1]);

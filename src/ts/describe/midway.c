@@ -60,10 +60,12 @@ static bool find_handlers(struct midway *m, const struct ts_explain *explain) {
   if (m->count == NULL)
     return false;
   m->handler = (struct ts_handler *)(void *)(m->count + m->n_entries);
-  for (const struct instance *i = m->instance; i < m->instance + m->n_instances; i++)
+  for (uint32_t j = 0; j < m->n_instances; j++) {
+    const struct instance *i = &m->instance[j];
     if (i->is_first &&
         !explain->handlers(explain, type_of(i), m->handler + i->first, m->budget))
       return false;
+  }
   return true;
 }
 
@@ -100,7 +102,8 @@ void midway_add(struct midway *m, const uint8_t *state, uint64_t weight) {
   if (m == NULL)
     return;
   m->samples++;
-  for (const struct instance *i = m->instance; i < m->instance + m->n_instances; i++) {
+  for (uint32_t j = 0; j < m->n_instances; j++) {
+    const struct instance *i = &m->instance[j];
     const uint32_t slot = i->location->first_slot;
     const int64_t at = ts_value(&m->shape->slot[slot], state);
     if (!ts_slot_exists(m->shape, slot, state) || at >= i->location->n_values)
