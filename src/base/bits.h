@@ -1,9 +1,36 @@
-/* bits.h - small helpers for integers and bit sets. */
+/* bits.h - small helpers for numbers, arrays and bit sets. */
 #ifndef CAIRN_BASE_BITS_H
 #define CAIRN_BASE_BITS_H
 
 #include <stdbool.h>
 #include <stdint.h>
+
+/* The number of elements of an array. */
+#define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
+
+/* The minimum and the maximum. Each operand is evaluated once. The result has the type of
+ * a + b, so operands of mixed signedness get a warning. If either is a NaN, the result is b. */
+#define MIN_OF(a, b) BITS_BY_TYPE(bits_min, (a) + (b))(a, b)
+#define MAX_OF(a, b) BITS_BY_TYPE(bits_max, (a) + (b))(a, b)
+
+/* clang-format off */
+#define BITS_BY_TYPE(f, x) \
+  _Generic(x, int: f##_i, long: f##_l, long long: f##_ll, unsigned: f##_u, \
+           unsigned long: f##_ul, unsigned long long: f##_ull, float: f##_f, double: f##_d)
+#define BITS_MIN_MAX(suffix, type) \
+  static inline type bits_min_##suffix(type a, type b) { return a < b ? a : b; } \
+  static inline type bits_max_##suffix(type a, type b) { return a > b ? a : b; }
+/* clang-format on */
+BITS_MIN_MAX(i, int)
+BITS_MIN_MAX(l, long)
+BITS_MIN_MAX(ll, long long)
+BITS_MIN_MAX(u, unsigned)
+BITS_MIN_MAX(ul, unsigned long)
+BITS_MIN_MAX(ull, unsigned long long)
+BITS_MIN_MAX(f, float)
+BITS_MIN_MAX(d, double)
+
+#define BITS_WORDS(n) (((n) + 63u) / 64u)
 
 static inline uint64_t bits_min(uint64_t a, uint64_t b) {
   return a < b ? a : b;
@@ -51,8 +78,6 @@ static inline uint32_t bits_count(uint64_t set) {
   set = (set + (set >> 4)) & UINT64_C(0x0F0F0F0F0F0F0F0F);
   return (uint32_t)((set * UINT64_C(0x0101010101010101)) >> 56);
 }
-
-#define BITS_WORDS(n) (((n) + 63u) / 64u)
 
 /* splitmix64: the next of a sequence of well-mixed numbers. */
 static inline uint64_t bits_next_random(uint64_t *state) {

@@ -6,12 +6,11 @@
  */
 #include "base/clock.h"
 
+#include "base/switches.h"
 #include "base/system/system.h"
 
 #include <signal.h>
 #include <stdatomic.h>
-#include <stdlib.h>
-#include <string.h>
 #include <time.h>
 
 static const double SAME_REQUEST_SECONDS = 0.5;
@@ -20,30 +19,23 @@ static const double SAME_REQUEST_SECONDS = 0.5;
  * of time limits short. */
 enum { WORK_SLOWDOWN = 10, READING_NANOSECONDS = 1000 };
 
-static bool counts_work;
 static _Atomic uint64_t spent; /* nanoseconds */
 static atomic_bool stop_requested;
 static atomic_int stop_signal;
 static _Thread_local const atomic_bool *own_stop;
 
-/* Runs before any thread or signal handler can read the clock. */
-__attribute__((constructor)) static void choose_clock(void) {
-  const char *name = getenv("CAIRN_CLOCK");
-  counts_work = name != NULL && strcmp(name, "work") == 0;
-}
-
 bool clock_counts_work(void) {
-  return counts_work;
+  return switches()->has_work_clock;
 }
 
 /* Relaxed, so that the clock orders no threads and hides no race from a sanitizer. */
 void clock_spend(uint64_t nanoseconds) {
-  if (counts_work)
+  if (clock_counts_work())
     atomic_fetch_add_explicit(&spent, nanoseconds, memory_order_relaxed);
 }
 
 double clock_now(void) {
-  if (!counts_work)
+  if (!clock_counts_work())
     return clock_real();
   clock_spend(READING_NANOSECONDS);
   return WORK_SLOWDOWN * 1e-9 * (double)atomic_load_explicit(&spent, memory_order_relaxed);
