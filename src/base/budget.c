@@ -135,7 +135,7 @@ uint64_t budget_left(const struct budget *budget) {
 
 static uint64_t nominal_program(void) {
   const uint64_t bytes = machine_program_bytes() + BUDGET_NOMINAL_EXTRA;
-  return bytes > BUDGET_NOMINAL_MIN ? bytes : BUDGET_NOMINAL_MIN;
+  return MAX_OF(bytes, BUDGET_NOMINAL_MIN);
 }
 
 uint64_t budget_left_nominal(const struct budget *budget) {
@@ -299,7 +299,7 @@ void *budget_remap(struct budget *budget, enum budget_purpose purpose, void *old
   if (size <= old_size) {
     /* The bytes after the new end must read as zero if the region grows again. */
     if (bytes < old_bytes)
-      memset((char *)old + bytes, 0, (old_bytes < size ? old_bytes : size) - bytes);
+      memset((char *)old + bytes, 0, MIN_OF(old_bytes, size) - bytes);
     if (size < old_size) {
       system_unmap(old, old_size, size);
       budget_return(budget, purpose, old_size - size);

@@ -17,9 +17,9 @@
 #ifndef CAIRN_BASE_BUDGET_H
 #define CAIRN_BASE_BUDGET_H
 
-#include <stdbool.h>
+#include "base/bits.h" /* for all users of this header, which are nearly all files */
+
 #include <stddef.h>
-#include <stdint.h>
 
 enum budget_purpose {
   BUDGET_MODEL,   /* text, syntax, checked model, tables of the ts */

@@ -110,7 +110,7 @@ const char *clean_lookalike(const char *text, size_t length) {
                {"\u2018", single}, {"\u2019", single}, {"\u2013", dash},  {"\u2014", dash},
                {"\u2212", dash}};
   for (size_t at = 0; at < length; at++)
-    for (size_t i = 0; i < sizeof known / sizeof *known && (text[at] & 0x80) != 0; i++)
+    for (size_t i = 0; i < COUNT_OF(known) && (text[at] & 0x80) != 0; i++)
       if (strlen(known[i].bytes) <= length - at &&
           memcmp(text + at, known[i].bytes, strlen(known[i].bytes)) == 0)
         return known[i].sentence;

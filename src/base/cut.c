@@ -46,8 +46,7 @@ static void leave(struct tarjan *t) {
   const uint64_t state = t->frame[--t->depth].state;
   if (t->depth > 0) {
     const uint64_t under = t->frame[t->depth - 1].state;
-    if (t->low[state] < t->low[under])
-      t->low[under] = t->low[state];
+    t->low[under] = MIN_OF(t->low[under], t->low[state]);
   }
   if (t->low[state] != t->number[state])
     return;

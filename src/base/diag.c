@@ -95,7 +95,7 @@ static void hint_at_lookalike(struct diag *diag, struct span span) {
   enum { MOST = 80 };
   if (span.source == NULL || span.begin >= span.source->length || span.end - span.begin > MOST)
     return;
-  uint32_t end = span.end < span.source->length ? span.end : span.source->length;
+  uint32_t end = MIN_OF(span.end, span.source->length);
   for (end += end == span.begin ? 1 : 0;
        end < span.source->length && !utf8_begins(span.source->text[end]);)
     end++;
@@ -231,8 +231,7 @@ static void print_excerpt(FILE *out, struct span span, const struct style *style
   const uint32_t line = source_line(source, span.begin);
   /* A position on the line terminator is shown just after the last byte of the line. */
   uint32_t at = span.begin;
-  if (at > line_end(source, line))
-    at = line_end(source, line);
+  at = MIN_OF(at, line_end(source, line));
   const struct window window = window_around(source, line, at, width_for(out));
   const char *text = source->text;
   fprintf(out, "%5u | %s", source->n_omitted + line, window.cut_before ? "…" : "");
@@ -240,7 +239,7 @@ static void print_excerpt(FILE *out, struct span span, const struct style *style
   fprintf(out, "%s\n      | %s", window.cut_after ? "…" : "", window.cut_before ? " " : "");
   print_marks(out, ' ', text + window.begin, at - window.begin);
   fprintf(out, "%s^", style->caret);
-  const uint32_t end = span.end < window.end ? span.end : window.end;
+  const uint32_t end = MIN_OF(span.end, window.end);
   if (at < end) {
     const uint32_t first = character(text + at, end - at);
     const uint32_t rest = at + (first == 0 ? 1 : first);
@@ -254,8 +253,7 @@ static void print_message(FILE *out, const struct message *message, const struct
   struct span span = message->span;
   fputs(style->bold, out);
   if (span.source != NULL) {
-    if (span.begin > span.source->length)
-      span.begin = span.source->length;
+    span.begin = MIN_OF(span.begin, span.source->length);
     print_clean(out, span.source->name, strlen(span.source->name));
     fprintf(out, ":%u:%u: ", span.source->n_omitted + source_line(span.source, span.begin),
             source_column(span.source, span.begin));
@@ -294,14 +292,14 @@ void diag_each(const struct diag *diag, void (*report)(void *context, const stru
                              .is_attached = at->severity == DIAG_NOTE};
     const struct source *source = at->span.source;
     if (source != NULL) {
-      const uint32_t begin = at->span.begin < source->length ? at->span.begin : source->length;
-      const uint32_t end = at->span.end < source->length ? at->span.end : source->length;
-      item.span = (struct span){source, begin, end < begin ? begin : end};
+      const uint32_t begin = MIN_OF(at->span.begin, source->length);
+      const uint32_t end = MIN_OF(at->span.end, source->length);
+      item.span = (struct span){source, begin, MAX_OF(begin, end)};
       item.file = source->name;
       item.line = source->n_omitted + source_line(source, begin);
       item.column = source_column(source, begin);
-      item.end_line = source->n_omitted + source_line(source, end < begin ? begin : end);
-      item.end_column = source_column(source, end < begin ? begin : end);
+      item.end_line = source->n_omitted + source_line(source, MAX_OF(begin, end));
+      item.end_column = source_column(source, MAX_OF(begin, end));
     }
     report(context, &item);
     item.severity = "hint";
@@ -344,10 +342,10 @@ uint32_t diag_distance(const char *a, const char *b) {
     row[0] = (uint32_t)i;
     for (size_t j = 1; j <= m; j++) {
       uint32_t best = above[j - 1] + (a[i - 1] != b[j - 1] ? 1 : 0);
-      best = above[j] + 1 < best ? above[j] + 1 : best;
-      best = row[j - 1] + 1 < best ? row[j - 1] + 1 : best;
+      best = MIN_OF(above[j] + 1, best);
+      best = MIN_OF(row[j - 1] + 1, best);
       if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
-        best = before[j - 2] + 1 < best ? before[j - 2] + 1 : best;
+        best = MIN_OF(before[j - 2] + 1, best);
       row[j] = best;
     }
     uint32_t *spare = before;

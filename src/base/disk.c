@@ -74,7 +74,7 @@ static bool open_file(struct disk_file *f) {
       (uint64_t)space.f_bavail * space.f_frsize / (d->parts > 0 ? d->parts : 1);
   if (d->limit == 0)
     d->limit = d->cap > 0 && d->cap < share / 2 ? d->cap : share / 2;
-  d->room = bits_min(bits_min(d->limit, d->used + share), max_file_bytes());
+  d->room = MIN_OF(MIN_OF(d->limit, d->used + share), max_file_bytes());
   return true;
 }
 
@@ -94,7 +94,7 @@ uint64_t disk_checksum(const void *block, size_t bytes, uint64_t serial, uint64_
 
 /* macOS refuses to transfer more than INT_MAX bytes in one call. */
 static size_t portion(size_t bytes) {
-  return bytes < 1 << 30 ? bytes : 1 << 30;
+  return MIN_OF(bytes, 1 << 30);
 }
 
 bool disk_extend(struct disk_file *f, size_t bytes) {
@@ -107,7 +107,7 @@ bool disk_extend(struct disk_file *f, size_t bytes) {
     return fail(d, EFBIG);
   f->extent += bytes;
   d->used += bytes;
-  d->peak = d->used > d->peak ? d->used : d->peak;
+  d->peak = MAX_OF(d->used, d->peak);
   return true;
 }
 
@@ -118,7 +118,7 @@ bool disk_write_raw(const struct disk_file *f, uint64_t offset, const void *from
         pwrite(f->fd, (const char *)from + done, portion(bytes - done), (off_t)(offset + done));
     if (n == 0 || (n < 0 && errno != EINTR))
       return fail(f->disk, n == 0 ? ENOSPC : errno);
-    done += n > 0 ? (size_t)n : 0;
+    done += (size_t)MAX_OF(n, 0);
   }
   return true;
 }
@@ -131,7 +131,7 @@ bool disk_read_raw(const struct disk_file *f, uint64_t offset, void *to, size_t 
       f->disk->has_lost_data = true;
       return fail(f->disk, n == 0 ? EIO : errno);
     }
-    done += n > 0 ? (size_t)n : 0;
+    done += (size_t)MAX_OF(n, 0);
   }
   return true;
 }
@@ -163,7 +163,7 @@ static uint64_t place_of(uint64_t offset) {
 /* Reads and verifies the block that holds the data at this offset. */
 static bool read_block(const struct disk_file *f, uint64_t offset, struct block *b) {
   const uint64_t start = offset - offset % BLOCK_DATA;
-  const size_t n = bits_min(f->size - start, BLOCK_DATA);
+  const size_t n = MIN_OF(f->size - start, BLOCK_DATA);
   b->checksum = f->last_checksum;
   if (!disk_read_raw(f, place_of(start), b, n < BLOCK_DATA ? n : sizeof *b))
     return false;
@@ -177,7 +177,7 @@ static bool read_block(const struct disk_file *f, uint64_t offset, struct block 
 static bool write_blocks(const struct disk_file *f, const uint8_t *from, size_t bytes,
                          struct block *b) {
   for (uint64_t offset = f->size, end = offset + bytes; offset < end;) {
-    const size_t at = offset % BLOCK_DATA, n = bits_min(end - offset, BLOCK_DATA - at);
+    const size_t at = offset % BLOCK_DATA, n = MIN_OF(end - offset, BLOCK_DATA - at);
     memcpy(b->data + at, from + (offset - f->size), n);
     b->checksum = disk_checksum(b->data, at + n, 0, offset - at);
     if (!disk_write_raw(f, place_of(offset), (const uint8_t *)b + at,
@@ -208,7 +208,7 @@ void disk_read(const struct disk_file *f, uint64_t offset, void *to, size_t byte
   struct block b;
   assert(bytes == 0 || offset + bytes <= f->size);
   for (size_t done = 0; done < bytes;) {
-    const size_t at = (offset + done) % BLOCK_DATA, n = bits_min(bytes - done, BLOCK_DATA - at);
+    const size_t at = (offset + done) % BLOCK_DATA, n = MIN_OF(bytes - done, BLOCK_DATA - at);
     if (!read_block(f, offset + done, &b)) {
       memset(to, 0, bytes);
       return;

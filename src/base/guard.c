@@ -13,6 +13,7 @@
  */
 #include "base/guard.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "base/system/system.h"
@@ -50,7 +51,7 @@ static const struct {
 } caught[] = {{SIGSEGV, GUARD_SEGV}, {SIGBUS, SYSTEM_BUS_IS_SEGV ? GUARD_SEGV : GUARD_BUS},
               {SIGFPE, GUARD_FPE},   {SIGILL, GUARD_ILL},
               {SIGTRAP, GUARD_ILL},  {SIGABRT, GUARD_ABORT}};
-enum { CAUGHT = sizeof caught / sizeof *caught };
+enum { CAUGHT = COUNT_OF(caught) };
 
 const char *const guard_message[GUARD_CRASHES] = {
     [GUARD_SEGV] = "the model's C code reads or writes where it has no memory, or is out of "
@@ -371,7 +372,7 @@ static void unblock_stops(void) {
   static const int number[] = {SIGINT, SIGTERM, SIGHUP, SIGXCPU};
   sigset_t stops;
   sigemptyset(&stops);
-  for (size_t i = 0; i < sizeof number / sizeof *number; i++)
+  for (size_t i = 0; i < COUNT_OF(number); i++)
     sigaddset(&stops, number[i]);
   sigprocmask(SIG_UNBLOCK, &stops, NULL);
 }

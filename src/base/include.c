@@ -1,7 +1,8 @@
 /* include.c - see include.h. */
 #include "base/include.h"
 
-#include <ctype.h>
+#include "base/ascii.h"
+
 #include <string.h>
 
 /* Skips the backslashes that continue a line. Compilers allow blanks after them. */
@@ -70,9 +71,9 @@ bool include_read(struct include *d, const char *at) {
                                      [INCLUDE_NEXT] = "include_next",
                                      [INCLUDE_IMPORT] = "import"};
   at = skip_blanks(d, at);
-  for (size_t i = 0; i < sizeof word / sizeof *word; i++) {
+  for (size_t i = 0; i < COUNT_OF(word); i++) {
     const char *end = match(at, word[i]);
-    if (end != NULL && !isalnum((unsigned char)*end) && *end != '_') {
+    if (end != NULL && !ascii_is_name_part(*end)) {
       d->kind = (enum include_kind)i;
       read_name(d, skip_blanks(d, end));
       const size_t bare = strlen(word[i]) + strspn(end, " \t") + strlen(d->name) + 2;

@@ -121,7 +121,7 @@ static const char *why_compressed(const struct reader *r) {
                  "xz"},
                 {"\x28\xB5\x2F\xFD", "zstd"},
                 {"BZh91AY&SY", "bzip2"}};
-  for (size_t i = 0; i < sizeof format / sizeof *format; i++) {
+  for (size_t i = 0; i < COUNT_OF(format); i++) {
     const size_t n = strlen(format[i].magic);
     if (r->n_bytes >= n && memcmp(r->block, format[i].magic, n) == 0)
       return arena_printf(r->arena, "it is compressed; unpack it with %s -dc",

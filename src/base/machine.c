@@ -1,12 +1,10 @@
 /* machine.c - the system's figures, within what Slurm has granted. See machine.h. */
 #include "base/machine.h"
 
+#include "base/bits.h"
+
 #include <stdlib.h>
 #include <sys/resource.h>
-
-static uint64_t smaller(uint64_t a, uint64_t b) {
-  return a < b ? a : b;
-}
 
 /* 0 unless the variable holds a positive number. */
 static uint64_t number_in(const char *variable) {
@@ -42,7 +40,7 @@ static struct grant grant_to_job(void) {
   if (mib == 0)
     mib = cpus * number_in("SLURM_MEM_PER_CPU");
   const uint64_t named = mib == 0 || mib > UINT32_MAX ? UINT64_MAX : mib << 20;
-  return (struct grant){cpus, smaller(named, resident_limit())};
+  return (struct grant){cpus, MIN_OF(named, resident_limit())};
 }
 
 /* A batch script, and the only task of a step, have all that the job has on their host. One of
@@ -54,8 +52,8 @@ static struct grant grant_to_task(void) {
   if (job.cpus == UINT64_MAX || tasks == 0)
     return job;
   if (tasks == 1)
-    return (struct grant){each > 0 ? smaller(each, job.cpus) : job.cpus, job.bytes};
-  const uint64_t cpus = each > 0 ? smaller(each, job.cpus) : 1;
+    return (struct grant){each > 0 ? MIN_OF(each, job.cpus) : job.cpus, job.bytes};
+  const uint64_t cpus = each > 0 ? MIN_OF(each, job.cpus) : 1;
   return (struct grant){cpus,
                         job.bytes == UINT64_MAX ? job.bytes : job.bytes / job.cpus * cpus};
 }
@@ -69,18 +67,18 @@ static uint64_t left_of(struct grant grant) {
 }
 
 uint64_t machine_free_memory(const char *root) {
-  return smaller(smaller(machine_system_memory(root), machine_process_memory()),
-                 left_of(grant_to_task()));
+  return MIN_OF(MIN_OF(machine_system_memory(root), machine_process_memory()),
+                left_of(grant_to_task()));
 }
 
 uint64_t machine_job_memory(void) {
-  return smaller(machine_system_memory(""), grant_to_job().bytes);
+  return MIN_OF(machine_system_memory(""), grant_to_job().bytes);
 }
 
 uint32_t machine_cpus(const char *root) {
-  return (uint32_t)smaller(machine_system_cpus(root), grant_to_task().cpus);
+  return (uint32_t)MIN_OF(machine_system_cpus(root), grant_to_task().cpus);
 }
 
 uint32_t machine_job_cpus(void) {
-  return (uint32_t)smaller(machine_system_cpus(""), grant_to_job().cpus);
+  return (uint32_t)MIN_OF(machine_system_cpus(""), grant_to_job().cpus);
 }

@@ -1,6 +1,7 @@
 /* process.c - starts child processes. See process.h. */
 #include "base/process.h"
 
+#include "base/bits.h"
 #include "base/system/system.h"
 
 #include <errno.h>
@@ -20,8 +21,8 @@ static void lower_limit(uint8_t what, uint64_t value) {
   struct rlimit now;
   if (value == 0 || getrlimit(what, &now) != 0)
     return;
-  now.rlim_max = now.rlim_max < value ? now.rlim_max : value;
-  now.rlim_cur = now.rlim_cur < value ? now.rlim_cur : value;
+  now.rlim_max = MIN_OF(now.rlim_max, value);
+  now.rlim_cur = MIN_OF(now.rlim_cur, value);
   setrlimit(what, &now);
 }
 

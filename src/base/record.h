@@ -51,8 +51,7 @@ struct record {
   uint32_t old_bytes; /* of the struct in files without names */
 };
 
-#define RECORD(fields, old_bytes)                                                              \
-  (&(const struct record){fields, sizeof(fields) / sizeof *(fields), old_bytes})
+#define RECORD(fields, old_bytes) (&(const struct record){fields, COUNT_OF(fields), old_bytes})
 
 /* Writes or reads the listed members. Refuses a file in which a field has another size, or a
  * required one is missing. */

@@ -264,7 +264,7 @@ static bool read_block(struct sink *sink) {
 void sink_put(struct sink *sink, const void *bytes, size_t n) {
   const uint8_t *from = bytes;
   while (n > 0 && !sink->failed) {
-    size_t available = SINK_BLOCK - sink->at, some = n < available ? n : available;
+    size_t available = SINK_BLOCK - sink->at, some = MIN_OF(n, available);
     memcpy(sink->buffer + sink->at, from, some);
     sink->at += (uint32_t)some;
     from += some;
@@ -277,7 +277,7 @@ void sink_put(struct sink *sink, const void *bytes, size_t n) {
 void sink_take(struct sink *sink, void *bytes, size_t n) {
   uint8_t *to = bytes;
   while (n > 0 && !sink->failed) {
-    size_t left = sink->end - sink->at, some = n < left ? n : left;
+    size_t left = sink->end - sink->at, some = MIN_OF(n, left);
     if (left == 0 && !read_block(sink)) {
       fail_damaged(sink); /* the file ended early */
       break;

@@ -5,6 +5,7 @@
  */
 #include "base/source.h"
 
+#include "base/ascii.h"
 #include "base/clean.h"
 #include "base/input.h"
 #include "base/pipes.h"
@@ -225,19 +226,14 @@ uint32_t source_line(const struct source *source, uint32_t offset) {
 }
 
 uint32_t source_column(const struct source *source, uint32_t offset) {
-  if (offset > source->length)
-    offset = source->length;
+  offset = MIN_OF(offset, source->length);
   return offset - source->line[source_line(source, offset) - 1] + 1;
-}
-
-static bool is_space(char c) {
-  return c == ' ' || (c >= '\t' && c <= '\r');
 }
 
 /* The first byte after white space and comments. */
 static const char *skip_blank(const char *at, const char *end) {
   for (;;) {
-    if (at < end && is_space(*at)) {
+    if (at < end && ascii_is_space(*at)) {
       at++;
     } else if (end - at >= 2 && at[0] == '/' && at[1] == '/') {
       const char *line_end = next_line(at, end);
@@ -261,9 +257,9 @@ static uint32_t whole_characters(const char *text, uint32_t length) {
 const char *source_squeeze(struct arena *arena, struct span span, uint32_t width) {
   if (span.source == NULL || span.begin >= span.end || span.begin >= span.source->length)
     return arena_text(arena, "", 0);
-  const uint32_t stop = span.end < span.source->length ? span.end : span.source->length;
+  const uint32_t stop = MIN_OF(span.end, span.source->length);
   const char *end = span.source->text + stop;
-  const uint32_t max = stop - span.begin < width ? stop - span.begin : width;
+  const uint32_t max = MIN_OF(stop - span.begin, width);
   char *out = arena_alloc(arena, (size_t)max + sizeof "…" + 1);
   uint32_t n = 0;
   bool quoted = false;

@@ -5,6 +5,7 @@
  */
 #include "base/terminal.h"
 
+#include "base/bits.h"
 #include "base/utf8.h"
 
 #include <assert.h>
@@ -135,7 +136,7 @@ static uint32_t hanging(const struct terminal_fold *fold, const char *text, size
       column = after;
     i += gap;
   }
-  return column < max ? column : max;
+  return MIN_OF(column, max);
 }
 
 /* Writes a line, given without its newline, breaking it between words. */

@@ -2,6 +2,8 @@
 #ifndef CAIRN_BASE_UTF8_H
 #define CAIRN_BASE_UTF8_H
 
+#include "base/bits.h"
+
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -28,7 +30,7 @@ static inline uint32_t utf8_length(const unsigned char *text) {
 /* Like utf8_length(), but reads at most `length` bytes, which must be at least 1. */
 static inline uint32_t utf8_length_within(const char *text, size_t length) {
   unsigned char copy[5] = {0};
-  memcpy(copy, text, length < 4 ? length : 4);
+  memcpy(copy, text, MIN_OF(length, 4));
   return utf8_length(copy);
 }
 

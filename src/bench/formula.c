@@ -1,6 +1,8 @@
 /* formula.c - a recursive descent parser that evaluates as it reads. See formula.h. */
 #include "bench/formula.h"
 
+#include "base/ascii.h"
+#include "base/bits.h"
 #include "base/system/sort.h"
 
 #include <math.h>
@@ -53,19 +55,12 @@ static bool take(struct reader *r, const char *token) {
   return true;
 }
 
-static bool is_letter(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
-static bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
-
 size_t formula_name_length(const char *text) {
   size_t n = 0;
-  if (is_letter(text[0]))
-    for (n = 1; is_letter(text[n]) || is_digit(text[n]) ||
-                (text[n] == '.' && (is_letter(text[n + 1]) || is_digit(text[n + 1])));)
+  if (ascii_is_name_start(text[0]))
+    for (n = 1;
+         ascii_is_name_start(text[n]) || ascii_is_digit(text[n]) ||
+         (text[n] == '.' && (ascii_is_name_start(text[n + 1]) || ascii_is_digit(text[n + 1])));)
       n++;
   return n;
 }
@@ -73,7 +68,7 @@ size_t formula_name_length(const char *text) {
 struct formula_value formula_value_of(const char *text, size_t length) {
   char copy[64], *end;
   if (length > 0 && length < sizeof copy &&
-      (is_digit(text[0]) || (text[0] == '-' && length > 1 && is_digit(text[1])))) {
+      (ascii_is_digit(text[0]) || (text[0] == '-' && length > 1 && ascii_is_digit(text[1])))) {
     memcpy(copy, text, length);
     copy[length] = '\0';
     double number = strtod(copy, &end);
@@ -186,7 +181,7 @@ static struct formula_value read_text(struct reader *r) {
 
 static struct formula_value read_number(struct reader *r) {
   size_t n = 0;
-  while (is_digit(r->at[n]) || r->at[n] == '.' || r->at[n] == 'e' ||
+  while (ascii_is_digit(r->at[n]) || r->at[n] == '.' || r->at[n] == 'e' ||
          (n > 0 && r->at[n - 1] == 'e' && (r->at[n] == '-' || r->at[n] == '+')))
     n++;
   struct formula_value v = formula_value_of(r->at, n);
@@ -213,7 +208,7 @@ static struct formula_value read_factor_inside(struct reader *r) {
   }
   if (*r->at == '"')
     return read_text(r);
-  if (is_digit(*r->at))
+  if (ascii_is_digit(*r->at))
     return read_number(r);
   if (formula_name_length(r->at) > 0)
     return read_name(r);
@@ -277,7 +272,7 @@ static struct formula_value read_sum(struct reader *r) {
 static int compare_values(struct formula_value a, struct formula_value b) {
   if (a.kind == FORMULA_NUMBER)
     return (a.number > b.number) - (a.number < b.number);
-  size_t n = a.length < b.length ? a.length : b.length;
+  size_t n = MIN_OF(a.length, b.length);
   int order = n == 0 ? 0 : memcmp(a.text, b.text, n);
   return order != 0 ? order : (a.length > b.length) - (a.length < b.length);
 }

@@ -5,6 +5,7 @@
 #include "driver/methods/methods.h"
 #include "options/shell_quote.h"
 
+#include "base/ascii.h"
 #include "base/text.h"
 #include "lang/lang.h"
 
@@ -17,7 +18,7 @@ static const struct varied {
 } varied[] = {
     {OPTION_STORES, "store"}, {OPTION_ORDERS, "order"}, {OPTION_REDUCTIONS, "reduce"}};
 
-#define N_VARIED (sizeof varied / sizeof *varied)
+#define N_VARIED COUNT_OF(varied)
 
 bool model_suite_is_requested(const struct options *o) {
   return language_of_file(o->operand[0]) != NULL;
@@ -27,7 +28,7 @@ enum option model_suite_option(const struct options *o) {
   static const enum option options[] = {OPTION_STORES, OPTION_ORDERS, OPTION_REDUCTIONS,
                                         OPTION_DEFINE, OPTION_VARY,   OPTION_TIME,
                                         OPTION_MEMORY};
-  for (uint32_t i = 0; i < sizeof options / sizeof *options; i++)
+  for (uint32_t i = 0; i < COUNT_OF(options); i++)
     if (o->value[options[i]].given)
       return options[i];
   return OPTIONS;
@@ -37,7 +38,7 @@ enum option model_suite_option(const struct options *o) {
  * in alt:2,3. Reductions combine, so each --reduce option is a single value. */
 static size_t value_length(const struct varied *v, const char *text) {
   size_t n = v->list == OPTION_REDUCTIONS ? strlen(text) : strcspn(text, ",");
-  while (text[n] == ',' && text[n + 1] >= '0' && text[n + 1] <= '9')
+  while (text[n] == ',' && ascii_is_digit(text[n + 1]))
     n += 1 + strcspn(text + n + 1, ",");
   return n;
 }

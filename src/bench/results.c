@@ -61,7 +61,7 @@ static struct results_run read_run(struct arena *arena, const char *line, size_t
                                 fingerprint == NULL ? 0 : strtoull(fingerprint, NULL, 16),
                             .good = json_is_true(json_object_get(object, "good"))};
   static const char *const own[] = {"key", "repeat", "fingerprint", "good"};
-  for (size_t i = 0; i < sizeof own / sizeof *own; i++)
+  for (size_t i = 0; i < COUNT_OF(own); i++)
     json_object_del(object, own[i]);
   if (fields)
     add_fields(arena, object, "", &run);

@@ -124,8 +124,7 @@ static char *run_output_read(const char *path, size_t *length) {
   char *text = NULL;
   *length = 0;
   if (fstat(fileno(file), &info) == 0 && S_ISREG(info.st_mode)) {
-    size_t size =
-        (size_t)info.st_size < BENCH_MAX_OUTPUT ? (size_t)info.st_size : BENCH_MAX_OUTPUT;
+    size_t size = MIN_OF((size_t)info.st_size, BENCH_MAX_OUTPUT);
     text = malloc(size + 1);
     if (text != NULL) {
       *length = fread(text, 1, size, file);

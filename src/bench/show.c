@@ -163,7 +163,7 @@ static void show_default_table(const struct show *s, enum table_format format, F
       {"clock, s", "min(wall)"},   {"peak, MiB", "min(peak)/1048576"},
       {"time, %", SHOW_TIME},      {"memory, %", SHOW_MEMORY},
   };
-  uint32_t n = (uint32_t)(sizeof column / sizeof column[0]) - (s->relative ? 0 : 2);
+  uint32_t n = (uint32_t)COUNT_OF(column) - (s->relative ? 0 : 2);
   struct table *table = table_open(s->arena, s->plan->suite->path);
   table_column(table, "model");
   table_column(table, "run");

@@ -57,7 +57,7 @@ void suite_split(struct arena *arena, const char *text, const char **label,
 static struct span part_of(struct span span, size_t from, size_t length) {
   span.begin += (uint32_t)from;
   uint32_t end = span.begin + (uint32_t)length;
-  span.end = end > span.end ? span.end : end;
+  span.end = MIN_OF(span.end, end);
   return span;
 }
 

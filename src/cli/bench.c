@@ -131,7 +131,7 @@ static int check_targets(const struct bench *b) {
       {OPTION_OUTPUT, v[OPTION_OUTPUT].text, NULL, false},
       {OPTION_CHART, v[OPTION_CHART].text, &outfile_chart, v[OPTION_FORCE].given}};
   const struct target_suite inputs = inputs_of(b);
-  for (uint32_t i = 0; i < sizeof target / sizeof *target; i++) {
+  for (uint32_t i = 0; i < COUNT_OF(target); i++) {
     if (target[i].path == NULL)
       continue;
     const bool may_be_included = target[i].option == OPTION_RESULTS

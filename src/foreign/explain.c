@@ -5,7 +5,8 @@
  */
 #include "foreign/foreign.h"
 
-#include <ctype.h>
+#include "base/ascii.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -115,7 +116,7 @@ static const char *values_of(const struct foreign *f, const struct ts_variable *
     foreign_print_value(&f->shape, v->first_slot, state, text, sizeof text);
     return arena_printf(arena, "%s = %s", v->name, text);
   }
-  const bool is_one = index[0] == '[' && isdigit((unsigned char)index[1]);
+  const bool is_one = index[0] == '[' && ascii_is_digit(index[1]);
   const unsigned long one = is_one ? strtoul(index + 1, NULL, 0) : 0;
   if (is_one && one < v->n_slots) {
     foreign_print_value(&f->shape, v->first_slot + (uint32_t)one, state, text, sizeof text);
@@ -166,11 +167,10 @@ const char *foreign_values(const struct ts_explain *x, uint32_t property, const 
     return NULL;
   for (const char *at = f->shape.property[property].text; *at != '\0';) {
     size_t length = 0;
-    while (isalnum((unsigned char)at[length]) || at[length] == '_')
+    while (ascii_is_name_part(at[length]))
       length++;
-    const char *one = length == 0 || isdigit((unsigned char)*at)
-                          ? NULL
-                          : value_named(f, at, length, state, arena);
+    const char *one =
+        length == 0 || ascii_is_digit(*at) ? NULL : value_named(f, at, length, state, arena);
     if (one != NULL && !is_listed(all, one))
       all = all == NULL ? one : arena_printf(arena, "%s, %s", all, one);
     at += length == 0 ? 1 : length;

@@ -106,7 +106,7 @@ static const struct cairn_model *upgrade_model(struct arena *arena,
                                                const struct cairn_model *model) {
   static const size_t bytes[] = {
       [1] = offsetof(struct cairn_model, print_state), [2] = sizeof *model};
-  _Static_assert(sizeof bytes / sizeof *bytes == CAIRN_MODEL_ABI + 1,
+  _Static_assert(COUNT_OF(bytes) == CAIRN_MODEL_ABI + 1,
                  "a new version needs a row, and the previous one the size that it had");
   assert(bytes[abi_of(model)] > 0);
   struct cairn_model *all = ARENA_NEW(arena, struct cairn_model);

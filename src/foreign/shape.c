@@ -4,11 +4,11 @@
  * that no store treats them as unused. Adjacent variables with the same component name form a
  * component. There are at most 63, so that each has its own bit in ts_edge.changed.
  */
+#include "base/ascii.h"
 #include "foreign/foreign.h"
 #include "ts/check/layout.h"
 
 #include <assert.h>
-#include <ctype.h>
 #include <string.h>
 
 #define MAX_COMPONENTS 63u
@@ -33,10 +33,10 @@ static bool reject(const struct shape_builder *s, const char *message) {
 /* ---- validation ---- */
 
 static bool is_name(const char *name) {
-  if (name == NULL || (!isalpha((unsigned char)*name) && *name != '_'))
+  if (name == NULL || !ascii_is_name_start(*name))
     return false;
   for (const char *c = name; *c != '\0'; c++)
-    if (!isalnum((unsigned char)*c) && *c != '_')
+    if (!ascii_is_name_part(*c))
       return false;
   return true;
 }

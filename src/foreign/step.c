@@ -240,7 +240,7 @@ static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t lengt
   (void)length;
   int64_t value =
       value_of(f, NULL, f->shape.n_properties - f->model->n_invariants + which, state, &fault);
-  return value < INT32_MIN ? INT32_MIN : value > INT32_MAX ? INT32_MAX : (int32_t)value;
+  return value < INT32_MIN ? INT32_MIN : (int32_t)MIN_OF(value, INT32_MAX);
 }
 
 /* Among the command line's expressions, atoms follow the invariants and measures. */

@@ -291,7 +291,7 @@ const struct source *conditions_source(struct arena *arena, const char *invarian
   const struct source *source = source_make(arena, "--invariant", text, length);
   for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
        t = ltl_token_at(source, t.end))
-    for (uint32_t i = 0; i < sizeof symbol / sizeof *symbol; i++)
+    for (uint32_t i = 0; i < COUNT_OF(symbol); i++)
       if (ltl_token_is(source, t, symbol[i][0]))
         memcpy(text + t.begin, symbol[i][1], t.end - t.begin);
   return source;

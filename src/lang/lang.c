@@ -17,8 +17,7 @@ static const struct interface_function functions[] = {
 };
 
 const char *language_validate(const struct language *language) {
-  return interface_mismatch(language, language->traits, functions,
-                            sizeof functions / sizeof *functions);
+  return interface_mismatch(language, language->traits, functions, COUNT_OF(functions));
 }
 
 static bool has_extension(const char *path, const char *extensions) {

@@ -500,7 +500,7 @@ enum mutation_impact mutation_impact(const struct mutations *list, const struct 
                              .scans = &scans};
   for (; m != NULL && impact != MUTATION_MATTERS; m = m->next_use) {
     const enum mutation_impact own = impact_of_use(a, m);
-    impact = scans < 0 ? MUTATION_MATTERS : own < impact ? own : impact;
+    impact = scans < 0 ? MUTATION_MATTERS : MIN_OF(own, impact);
   }
   return impact;
 }

@@ -336,7 +336,7 @@ static void put_regions(struct text *t, const struct ir_model *m) {
                "  cairn_is_running = 1;\n"
                "  for (; cairn_b != 0; cairn_b = cairn_b->of_library[0])\n"
                "    cairn_f(cairn_c, cairn_b, sizeof *cairn_b + cairn_b->size, 1);\n");
-  for (size_t i = 0; i < sizeof own / sizeof *own; i++)
+  for (size_t i = 0; i < COUNT_OF(own); i++)
     text_printf(t, "  cairn_f(cairn_c, &%s, sizeof %s, 0);\n", own[i], own[i]);
   for (uint32_t i = 0; i < m->embedded->copies.n; i++)
     text_printf(t, "  cairn_f(cairn_c, &%s, sizeof %s, 0);\n", m->embedded->copies.at[i],

@@ -387,7 +387,7 @@ void native_close(struct native *native) {
 }
 
 uint32_t native_more_slots(const struct ir_model *model) {
-  return 2 * model->n_slots < model->max_slots ? 2 * model->n_slots : model->max_slots;
+  return MIN_OF(2 * model->n_slots, model->max_slots);
 }
 
 struct ts *native_ts(struct native *native) {

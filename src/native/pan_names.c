@@ -97,7 +97,7 @@ const char *pan_names_explain(struct arena *arena, const char *complaint) {
   if (strstr(complaint, "undeclared") == NULL && strstr(complaint, "undefined") == NULL &&
       strstr(complaint, "implicit") == NULL)
     return complaint;
-  for (size_t i = 0; i < sizeof internal / sizeof *internal; i++)
+  for (size_t i = 0; i < COUNT_OF(internal); i++)
     if (is_named(complaint, internal[i]))
       return arena_printf(arena,
                           "'%s' is an internal of Spin's verifier pan; of those, Cairn "

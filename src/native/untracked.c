@@ -104,7 +104,7 @@ static void remove_region(struct untracked *u, uintptr_t begin, uintptr_t end) {
     const struct region r = u->regions.at[i];
     if (end <= r.begin || r.end <= begin)
       continue;
-    u->regions.at[i].end = begin > r.begin ? begin : r.begin;
+    u->regions.at[i].end = MAX_OF(begin, r.begin);
     add_region(u, end, r.end);
   }
 }
@@ -200,8 +200,7 @@ void untracked_snapshot(struct untracked *u) {
   for (uint32_t i = 0; i < u->regions.n; i++) {
     const struct region r = u->regions.at[i];
     for (uintptr_t at = r.begin; at < r.end; at += CHUNK_BYTES) {
-      struct chunk c = {(uint8_t *)at, r.end - at < CHUNK_BYTES ? r.end - at : CHUNK_BYTES,
-                        zeros, NULL, NULL};
+      struct chunk c = {(uint8_t *)at, MIN_OF(r.end - at, CHUNK_BYTES), zeros, NULL, NULL};
       if (memcmp(c.at, zeros, c.bytes) != 0)
         c.initial = memcpy(arena_alloc(arena, c.bytes), c.at, c.bytes);
       *ARENA_PUSH(arena, &u->chunks) = c;
@@ -333,7 +332,7 @@ static bool is_near(uint64_t a, uint64_t b, uint64_t reach) {
 static bool may_be_address(const struct untracked *u, uintptr_t value) {
   const void *const known[] = {users_symbol(u->code), u, stdout, &value};
   const uint64_t reach = UINT64_C(1) << 36;
-  for (size_t i = 0; value >= CHUNK_BYTES && i < sizeof known / sizeof *known; i++)
+  for (size_t i = 0; value >= CHUNK_BYTES && i < COUNT_OF(known); i++)
     if (is_near(value, (uintptr_t)known[i], reach))
       return true;
   return false;

@@ -203,7 +203,7 @@ static void reverse_inhibitors(const struct net *net, struct net_arcs *reversed)
       const uint32_t place = net->inhibitor.at[k].place;
       const int64_t weight = (int64_t)net->inhibitor.at[k].weight +
                              net_weight(&net->out, t, place) - net_weight(&net->in, t, place);
-      reversed->at[k] = (struct net_arc){place, weight < 0 ? 0 : (uint32_t)weight};
+      reversed->at[k] = (struct net_arc){place, (uint32_t)MAX_OF(weight, 0)};
     }
 }
 

@@ -11,7 +11,7 @@ static uint32_t merge(const struct net *net, uint32_t transition, struct change 
   while (a < a_end || b < b_end) {
     uint32_t in = a < a_end ? net->in.at[a].place : TS_NONE;
     uint32_t out = b < b_end ? net->out.at[b].place : TS_NONE;
-    uint32_t place = in < out ? in : out;
+    uint32_t place = MIN_OF(in, out);
     int64_t by = 0;
     if (in == place)
       by -= net->in.at[a++].weight;

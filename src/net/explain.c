@@ -114,8 +114,7 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
   for (uint32_t t = 0; t < net->n_transitions; t++)
     blocked[t] = (struct blocked){t, count_blocking(m, t, state)};
   sort_items(blocked, net->n_transitions, sizeof *blocked, by_blocking_places);
-  const uint32_t n =
-      net->n_transitions < EXPLAIN_TRANSITIONS ? net->n_transitions : EXPLAIN_TRANSITIONS;
+  const uint32_t n = MIN_OF(net->n_transitions, EXPLAIN_TRANSITIONS);
   struct ts_blocked *need = ARENA_ARRAY(arena, n, struct ts_blocked);
   for (uint32_t i = 0; i < n; i++) {
     const struct net_transition *t = &net->transition[blocked[i].transition];

@@ -230,7 +230,7 @@ static void find(struct farkas *f, const struct net *net, const struct changes *
   struct arena *arena = arena_open_nested(net->arena);
   *f = (struct farkas){.net = net, .arena = arena, .width = width, .words = (width + 63) / 64};
   uint32_t capacity = FARKAS_ARENA / (uint32_t)(8 * (f->width + f->words) + 1);
-  f->max_rays = capacity < FARKAS_RAYS ? capacity : FARKAS_RAYS;
+  f->max_rays = MIN_OF(capacity, FARKAS_RAYS);
   f->ray = ARENA_ARRAY(arena, f->max_rays, struct ray);
   add_unit_rays(f, change);
   find_rays(f);

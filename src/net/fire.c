@@ -154,7 +154,7 @@ static uint32_t count_range(const struct firing *w, uint32_t a, uint32_t b) {
 static inline uint32_t fire_range(const struct firing *w, uint32_t a, uint32_t b) {
   if (w->out == NULL)
     return count_range(w, a, b);
-  for (uint32_t i = a < w->from ? w->from : a; i < b; i++) {
+  for (uint32_t i = MAX_OF(w->from, a); i < b; i++) {
     if (!guards_hold(w->f, &w->f->action[i], w->state) ||
         (w->skip != NULL && bits_test(w->skip, i)))
       continue;
@@ -320,11 +320,11 @@ uint32_t fire_max_enabled(const struct fire *f) {
     uint32_t best = 0;
     for (uint32_t v = 0; v < unit->values; v++) {
       uint32_t n = f->range[unit->first + v + 1] - f->range[unit->first + v];
-      best = n > best ? n : best;
+      best = MAX_OF(n, best);
     }
     most += best;
   }
-  return most < TS_NONE ? (uint32_t)most : TS_NONE;
+  return (uint32_t)MIN_OF(most, TS_NONE);
 }
 
 bool fire_enabled(const struct fire *f, uint32_t action, const uint8_t *state) {

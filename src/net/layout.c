@@ -87,7 +87,7 @@ static uint32_t *find_bounds(struct layout_builder *l) {
   const struct net *net = l->net;
   uint32_t *bound = ARENA_ARRAY(net->arena, net->n_places, uint32_t);
   memset(bound, 0xFF, net->n_places * sizeof *bound);
-  for (uint32_t r = 0; r < sizeof round / sizeof *round; r++) {
+  for (uint32_t r = 0; r < COUNT_OF(round); r++) {
     conserve_reset_work(l->search);
     for (uint32_t i = 0; i < net->n_places; i++) {
       struct conserve_goal goal = {.exact = false, .max_tokens = round[r]};

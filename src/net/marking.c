@@ -21,7 +21,7 @@ void net_chain_add(struct net_chain *c, const struct net_term *operand) {
 
 const struct net_term *net_chain_end(const struct net_chain *c) {
   const struct net_term *all = NULL;
-  for (uint32_t i = 0; i < sizeof c->part / sizeof *c->part; i++)
+  for (uint32_t i = 0; i < COUNT_OF(c->part); i++)
     if (c->n >> i & 1)
       all = all == NULL ? c->part[i] : net_term_make(c->arena, c->kind, c->part[i], all);
   return all;

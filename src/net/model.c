@@ -75,7 +75,7 @@ static void add_components(struct shape_builder *s) {
     uint32_t end = (i + 1) * bytes, first = slot;
     while (slot < s->layout->n_slots && s->layout->slot[slot].offset < end)
       slot++;
-    uint32_t last = end < s->layout->bytes ? end : s->layout->bytes;
+    uint32_t last = MIN_OF(end, s->layout->bytes);
     component[i] = (struct ts_component){
         .name = n == 1 ? "marking" : arena_printf(s->net->arena, "part %u", i + 1),
         .first_slot = first,
@@ -273,7 +273,7 @@ static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t lengt
   const struct net_model *model = net_model_of(ts);
   (void)length;
   int64_t value = net_evaluate(model->fire, model->measure[which].value, state);
-  return value < INT32_MIN ? INT32_MIN : value > INT32_MAX ? INT32_MAX : (int32_t)value;
+  return value < INT32_MIN ? INT32_MIN : (int32_t)MIN_OF(value, INT32_MAX);
 }
 
 /* ---- claims ---- */

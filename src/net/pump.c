@@ -119,7 +119,7 @@ static bool add_node(struct tree *t, uint32_t parent, uint32_t action) {
     if (!layout->slot[i].is_unit)
       node->tokens += net_tokens(layout, layout->slot[i].place[0], node->state);
   const uint64_t before = parent == TS_NONE ? UINT64_MAX : node_at(t, parent)->min_tokens;
-  node->min_tokens = before < node->tokens ? before : node->tokens;
+  node->min_tokens = MIN_OF(before, node->tokens);
   return true;
 }
 

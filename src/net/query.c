@@ -87,7 +87,7 @@ static void evaluate_query(const struct net_queries *q, const struct net_query *
     break;
   case NET_BOUND:
     value = net_evaluate(q->model->fire, query->term, state);
-    found->number = value > found->number ? value : found->number;
+    found->number = MAX_OF(value, found->number);
     break;
   case NET_ONE_SAFE:
     if (!is_one_safe(q, state))
@@ -194,7 +194,7 @@ bool net_queries_merge(struct net_queries *q, const struct net_findings *f) {
     const struct net_finding *other = &f->of[open[i]];
     struct net_finding *known = &q->known->of[open[i]];
     const uint32_t n_left = known->n_left;
-    known->number = other->number > known->number ? other->number : known->number;
+    known->number = MAX_OF(other->number, known->number);
     known->n_left = intersect(open + query->list, n_left, lists + query->list, other->n_left);
     known->answer = other->answer == NET_UNKNOWN && n_left > 0 && known->n_left == 0
                         ? answer_if_empty(query)

@@ -55,7 +55,7 @@ static bool put_flag(struct stepper_path *path, struct ts_flag at, uint32_t toke
 static bool put_counter(const struct net_model *m, struct stepper_path *path, uint32_t cell,
                         uint32_t tokens) {
   const struct net_slot *slot = &m->layout->slot[cell];
-  const int64_t max = slot->max < INT32_MAX ? slot->max : INT32_MAX;
+  const int64_t max = MIN_OF(slot->max, INT32_MAX);
   const bool may_overflow = !slot->is_bounded || slot->max > max;
   if (tokens > INT32_MAX || (may_overflow && path->is_at_least(path, cell, max - tokens + 1)))
     return false;

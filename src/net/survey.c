@@ -25,7 +25,7 @@ static struct tally tally_bytes(const uint8_t *state, uint32_t from, uint32_t to
   struct tally tally = {0, 0};
   for (uint32_t i = from; i < to; i++) {
     tally.sum += state[i];
-    tally.max = state[i] > tally.max ? state[i] : tally.max;
+    tally.max = MAX_OF(state[i], tally.max);
   }
   return tally;
 }
@@ -56,7 +56,7 @@ SURVEY_SIMD static struct tally tally_simd(const uint8_t *state, uint32_t from, 
   struct tally tally = tally_bytes(state, from, to);
   uint32_t largest = tally_bytes(byte, 0, sizeof byte).max;
   tally.sum += word[0] + word[1] + word[2] + word[3];
-  tally.max = largest > tally.max ? largest : tally.max;
+  tally.max = MAX_OF(largest, tally.max);
   return tally;
 }
 #else
@@ -72,8 +72,7 @@ void net_survey_begin(struct net_survey *s, const struct net_model *model) {
   *s = (struct net_survey){.model = model, .has_simd = has_simd(), .from = UINT64_MAX};
   for (uint32_t i = 0; i < net->n_place_groups; i++) {
     s->constant += net->place_group[i].constant;
-    if (net->place_group[i].max_constant > s->max.in_place)
-      s->max.in_place = net->place_group[i].max_constant;
+    s->max.in_place = MAX_OF(s->max.in_place, net->place_group[i].max_constant);
   }
   s->max.in_marking = s->constant;
 }
@@ -86,7 +85,7 @@ static uint64_t count_wide(const struct net_survey *s, const uint8_t *state, uin
     const struct net_slot *slot = &layout->slot[i];
     uint32_t tokens = slot->is_unit ? 1 : net_tokens(layout, slot->place[0], state);
     sum += tokens;
-    *max = tokens > *max ? tokens : *max;
+    *max = MAX_OF(tokens, *max);
   }
   return sum;
 }
@@ -101,14 +100,14 @@ static uint64_t survey_all(const struct net_survey *s, struct net_maxima *seen,
   uint32_t units = from - layout->unit_begin, max = units > 0 ? 1 : 0;
   bool wide = s->has_simd && to - from >= FEW;
   struct tally bytes = (wide ? tally_simd : tally_bytes)(state, from, to);
-  max = bytes.max > max ? bytes.max : max;
+  max = MAX_OF(bytes.max, max);
   uint64_t tokens = s->constant + units + bytes.sum + count_wide(s, state, &max);
-  seen->in_place = max > seen->in_place ? max : seen->in_place;
+  seen->in_place = MAX_OF(max, seen->in_place);
   return tokens;
 }
 
 static void note_tokens(struct net_maxima *max, uint64_t tokens) {
-  max->in_marking = tokens > max->in_marking ? tokens : max->in_marking;
+  max->in_marking = MAX_OF(tokens, max->in_marking);
 }
 
 void net_survey_state(const struct net_survey *s, struct net_maxima *max,
@@ -118,7 +117,7 @@ void net_survey_state(const struct net_survey *s, struct net_maxima *max,
 
 void net_survey_merge(struct net_survey *s, const struct net_maxima *max) {
   note_tokens(&s->max, max->in_marking);
-  s->max.in_place = max->in_place > s->max.in_place ? max->in_place : s->max.in_place;
+  s->max.in_place = MAX_OF(max->in_place, s->max.in_place);
 }
 
 /* Places that gained no tokens were already recorded with the source marking. */
@@ -139,6 +138,6 @@ void net_survey_event(struct net_survey *s, const uint8_t *state, uint32_t actio
   note_tokens(&s->max, s->tokens + (uint64_t)s->model->fire->growth[action]);
   for (uint32_t k = out->start[t]; k < out->start[t + 1]; k++) {
     uint32_t tokens = net_tokens(model->layout, out->at[k].place, state);
-    s->max.in_place = tokens > s->max.in_place ? tokens : s->max.in_place;
+    s->max.in_place = MAX_OF(tokens, s->max.in_place);
   }
 }

@@ -230,7 +230,7 @@ static void add_effect(struct tables *t, struct fire_action *a,
   uint32_t component = slot->offset / 8 / t->component_words;
   if (access->by == 0 && !access->is_reset)
     return;
-  a->changed |= UINT64_C(1) << (component < 63 ? component : 63);
+  a->changed |= UINT64_C(1) << MIN_OF(component, 63);
   if (slot->bytes > 1 || access->is_reset) {
     *ARENA_PUSH(t->net->arena, &t->wide_effect) =
         (struct fire_wide){.offset = slot->offset,

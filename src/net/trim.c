@@ -86,7 +86,7 @@ static void note_changes(struct trim *t, uint32_t transition) {
   while (a < a_end || b < b_end) {
     uint32_t in = a < a_end ? net->in.at[a].place : TS_NONE;
     uint32_t out = b < b_end ? net->out.at[b].place : TS_NONE;
-    uint32_t place = in < out ? in : out;
+    uint32_t place = MIN_OF(in, out);
     uint32_t takes = in == place ? net->in.at[a++].weight : 0;
     uint32_t puts = out == place ? net->out.at[b++].weight : 0;
     if (takes != puts)
@@ -145,8 +145,7 @@ static void keep_places(struct net *net, const bool *is_kept, uint32_t *number) 
     }
     net->dropped[net->n_dropped++] = (struct net_dropped){place.name, place.initial};
     group->constant += place.initial;
-    if (place.initial > group->max_constant)
-      group->max_constant = place.initial;
+    group->max_constant = MAX_OF(group->max_constant, place.initial);
   }
   net->n_places = n;
 }
@@ -218,7 +217,7 @@ struct net *net_copy(const struct net *from, struct arena *arena) {
       copy_array(arena, from->transition, from->n_transitions, sizeof *from->transition);
   net->place_group = copy_groups(arena, from->place_group, from->n_place_groups);
   net->transition_group = copy_groups(arena, from->transition_group, from->n_transition_groups);
-  for (size_t i = 0; i < sizeof arcs / sizeof *arcs; i++) {
+  for (size_t i = 0; i < COUNT_OF(arcs); i++) {
     arcs[i]->at =
         copy_array(arena, arcs[i]->at, net_count_arcs(net, arcs[i]), sizeof *arcs[i]->at);
     arcs[i]->start = copy_array(arena, arcs[i]->start, net->n_transitions + (size_t)1,

@@ -9,6 +9,7 @@
 #include "options/options.h"
 #include "options/spin_words.h"
 
+#include "base/ascii.h"
 #include "base/diag.h"
 
 #include <stddef.h>
@@ -26,7 +27,7 @@
 static bool parse_digits(const char *text, uint64_t *number, const char **end) {
   const char *c = text;
   uint64_t value = 0;
-  for (; *c >= '0' && *c <= '9'; c++)
+  for (; ascii_is_digit(*c); c++)
     if (__builtin_mul_overflow(value, UINT64_C(10), &value) ||
         __builtin_add_overflow(value, (uint64_t)(*c - '0'), &value))
       return false;
@@ -59,9 +60,9 @@ static bool parse_size(const char *text, uint64_t *size) {
   double part = 0, scale = 1;
   if (!parse_digits(text, size, &end))
     return false;
-  const bool has_point = *end == '.' && end[1] >= '0' && end[1] <= '9';
+  const bool has_point = *end == '.' && ascii_is_digit(end[1]);
   if (has_point)
-    for (end++; *end >= '0' && *end <= '9'; end++)
+    for (end++; ascii_is_digit(*end); end++)
       part += (*end - '0') * (scale /= 10);
   const char *unit = *end == '\0' ? NULL : strchr(units, *end & ~0x20);
   if (*end == '\0')
@@ -117,11 +118,11 @@ static bool take_seconds(struct options *o, const struct option_entry *e, const 
                          struct option_value *value) {
   double seconds = 0, unit = 1;
   const char *c = text;
-  for (; *c >= '0' && *c <= '9'; c++)
+  for (; ascii_is_digit(*c); c++)
     seconds = seconds * 10 + (*c - '0');
   bool any = c != text;
   if (*c == '.')
-    for (c++; *c >= '0' && *c <= '9'; c++, any = true)
+    for (c++; ascii_is_digit(*c); c++, any = true)
       seconds += (*c - '0') * (unit /= 10);
   if (!any || *c != '\0')
     return options_fail(o, "--%s needs seconds such as 60 or 0.5, not '%.60s'", e->name, text);
@@ -185,7 +186,7 @@ static bool take_choices(struct options *o, const struct option_entry *e, const 
       index = choice_index(e->argument, c, n);
     if (index < 0)
       return options_fail(o, "--%s must be %s, not '%.*s'", e->name, e->argument,
-                          (int)(n > 60 ? 60 : n), c);
+                          (int)MIN_OF(n, 60), c);
     value->number |= UINT64_C(1) << index;
     if (c[n] == '\0')
       return true;
@@ -312,7 +313,7 @@ static bool take_option(struct options *o, int argc, char **argv, int *at) {
     equals = word[2 + length] == '=' ? word + 3 + length : NULL;
     option = find_option(o->command, word + 2, length);
     if (option == OPTIONS)
-      return unknown_option(o, word + 2, (int)(length > 60 ? 60 : length));
+      return unknown_option(o, word + 2, (int)MIN_OF(length, 60));
   } else {
     option = find_letter(o->command, word[1]);
     if (option == OPTIONS)
@@ -369,7 +370,7 @@ static bool take_operand(struct options *o, const char *word) {
                                : "a file name is empty");
   /* Options and operands together are at most argc, so the two ends of the buffer never
    * meet. */
-  if (o->n_operands < sizeof o->operand / sizeof *o->operand)
+  if (o->n_operands < COUNT_OF(o->operand))
     o->operand[o->n_operands] = word;
   o->last_operand[-(ptrdiff_t)o->n_operands++].text = word;
   return true;

@@ -5,6 +5,8 @@
  */
 #include "options/options.h"
 
+#include "base/bits.h"
+
 #include <string.h>
 
 /* ---- files ---- */
@@ -16,8 +18,8 @@ static bool check_stdout(struct options *o) {
   const enum option shown[] = {
       OPTION_INTERACTIVE, OPTION_SEQUENCE, OPTION_STATS,
       o->command == COMMAND_SIM || o->command == COMMAND_TRAIL ? OPTION_QUIET : OPTION_VERBOSE};
-  for (uint32_t i = 0; i < sizeof file / sizeof file[0]; i++)
-    for (uint32_t k = 0; k < sizeof shown / sizeof shown[0]; k++)
+  for (uint32_t i = 0; i < COUNT_OF(file); i++)
+    for (uint32_t k = 0; k < COUNT_OF(shown); k++)
       if (options_to_stdout(o, file[i]) && o->value[shown[k]].given)
         return options_fail(
             o, "--%s writes to standard output: name a file with --%s instead of -",
@@ -107,7 +109,7 @@ static bool check_numbering(struct options *o) {
                                       OPTION_QUERIES};
   const struct option_value *v = o->value;
   const enum option own = v[OPTION_ALL_TRAILS].given ? OPTION_ALL_TRAILS : OPTION_MAX_ERRORS;
-  for (uint32_t i = 0; i < sizeof other / sizeof *other && v[own].given; i++)
+  for (uint32_t i = 0; i < COUNT_OF(other) && v[own].given; i++)
     if (v[other[i]].given)
       return options_fail(o, "--%s numbers the errors of one whole search: leave out --%s",
                           options_entry(own)->name, options_entry(other[i])->name);
@@ -139,7 +141,7 @@ static bool check_weak_memory(struct options *o) {
   const struct option_value *v = o->value;
   const bool may_have_model = v[OPTION_MEMORY_MODEL].given || o->command == COMMAND_TRAIL ||
                               v[OPTION_RESUME].given || v[OPTION_FROM].given;
-  for (uint32_t i = 0; i < sizeof detail / sizeof *detail && !may_have_model; i++)
+  for (uint32_t i = 0; i < COUNT_OF(detail) && !may_have_model; i++)
     if (v[detail[i]].given)
       return options_fail(o, "--%s has no effect without weak memory: add --memory-model tso",
                           options_entry(detail[i])->name);
@@ -150,7 +152,7 @@ static bool check_weak_memory(struct options *o) {
                            "strong fairness: leave it out");
   if (v[OPTION_FIND_FENCES].given && !options_have_weak_memory(o))
     return options_fail(o, "--find-fences needs --memory-model tso, pso or ra");
-  for (uint32_t i = 0; i < sizeof single / sizeof *single && v[OPTION_FIND_FENCES].given; i++)
+  for (uint32_t i = 0; i < COUNT_OF(single) && v[OPTION_FIND_FENCES].given; i++)
     if (v[single[i]].given)
       return options_fail(o, "--find-fences makes many checks: leave out --%s",
                           options_entry(single[i])->name);
@@ -225,7 +227,7 @@ static bool check_conflicts(struct options *o) {
       {COMMAND_BENCH, OPTION_SHOW, OPTION_FRESH, "there would be nothing to show"},
       {COMMAND_BENCH, OPTION_LIST, OPTION_SHOW, "only rows are listed"},
   };
-  for (uint32_t i = 0; i < sizeof clash / sizeof clash[0]; i++)
+  for (uint32_t i = 0; i < COUNT_OF(clash); i++)
     if (o->command == clash[i].command && o->value[clash[i].a].given &&
         o->value[clash[i].b].given)
       return options_fail(o, "--%s has no effect with --%s: %s",

@@ -176,7 +176,7 @@ static bool reduce_value(uint32_t i, struct method_value *v) {
                 "models that use run as a procedure call"},
       {"symmetry", "symmetry reduction: if states differ only by a renaming of processes, "
                    "store just one of them; implies dead"}};
-  uint32_t at = sizeof plain / sizeof *plain;
+  uint32_t at = COUNT_OF(plain);
   if (i < at)
     return plain_value(v, plain[i][0], plain[i][1]);
   for (uint32_t k = 0; reduction_kinds[k] != NULL; k++) {
@@ -202,7 +202,7 @@ static bool action_value(uint32_t i, struct method_value *v) {
   static const char *const summaries[] = {"the order of the actions in the model",
                                           "the reverse of the model's order",
                                           "a random order determined by SEED"};
-  if (i >= sizeof names / sizeof *names)
+  if (i >= COUNT_OF(names))
     return false;
   plain_value(v, names[i], summaries[i]);
   if (i == 2) {

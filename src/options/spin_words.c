@@ -39,7 +39,7 @@ const char *spin_words_hint(const struct options *o, const char *word) {
       {"-e", "; pan's -e is --all-trails"},
       {"-c", "; pan's -c0 is --keep-going, and -cN is --max-errors N"}};
   const size_t length = strcspn(word, "0123456789");
-  for (size_t i = 0; i < sizeof hint / sizeof *hint && o->command == COMMAND_CHECK; i++)
+  for (size_t i = 0; i < COUNT_OF(hint) && o->command == COMMAND_CHECK; i++)
     if (strlen(hint[i][0]) == length && memcmp(hint[i][0], word, length) == 0)
       return hint[i][1];
   return "";

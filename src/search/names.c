@@ -36,7 +36,7 @@ const char *search_error_name(enum search_error_kind kind) {
       [SEARCH_NOT_LIVE] = "not-live",
       [SEARCH_NOT_REVERSIBLE] = "not-reversible",
   };
-  assert(kind < sizeof name / sizeof *name && name[kind] != NULL);
+  assert(kind < COUNT_OF(name) && name[kind] != NULL);
   return name[kind];
 }
 
@@ -98,7 +98,7 @@ const char *search_limit_text(enum search_limit limit) {
       [SEARCH_FAILED_FAST] = "--fail-fast stopped the search",
       [SEARCH_SMALL_BUFFERS] = "the buffers are too small",
   };
-  assert(limit < sizeof text / sizeof *text && text[limit] != NULL);
+  assert(limit < COUNT_OF(text) && text[limit] != NULL);
   return text[limit];
 }
 

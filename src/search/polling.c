@@ -23,7 +23,7 @@ enum { WORK_NANOSECONDS = 100 };
 
 double search_seconds_until(double deadline) {
   const double left = deadline - clock_now();
-  return left > MIN_SECONDS ? left : MIN_SECONDS;
+  return MAX_OF(left, MIN_SECONDS);
 }
 
 void worker_begin_clock(struct worker *w) {
@@ -61,12 +61,9 @@ static void collect_stats(struct search *s, struct search_stats *stats) {
   }
   tree_report(s, stats);
   const struct search_usage own = search_own_usage(s);
-  if (own.open > stats->memory.open)
-    stats->memory.open = own.open;
-  if (own.parents > stats->memory.parents)
-    stats->memory.parents = own.parents;
-  if (stats->memory.store.link_bytes > stats->memory.parents)
-    stats->memory.parents = stats->memory.store.link_bytes;
+  stats->memory.open = MAX_OF(stats->memory.open, own.open);
+  stats->memory.parents = MAX_OF(stats->memory.parents, own.parents);
+  stats->memory.parents = MAX_OF(stats->memory.parents, stats->memory.store.link_bytes);
   stats->memory.disk = s->disk.used;
   for (uint32_t g = 0; g < POR_STRATEGIES; g++)
     stats->por.stopped[g] =
@@ -205,7 +202,7 @@ void worker_ration_time(struct worker *w, double share) {
   const double limit = w->search->options->limit.seconds;
   const double seconds = share * (w->search->began + limit - clock_now());
   if (limit > 0)
-    bring_forward(&w->clock, seconds > GRACE_SECONDS ? seconds : GRACE_SECONDS);
+    bring_forward(&w->clock, MAX_OF(seconds, GRACE_SECONDS));
 }
 
 int32_t worker_tick_overdue(void *worker) {

@@ -732,7 +732,7 @@ const struct rule rules[] = {
      false},
     {0}};
 
-_Static_assert(sizeof rules / sizeof *rules <= RULES_MAX, "a bit for each");
+_Static_assert(COUNT_OF(rules) <= RULES_MAX, "a bit for each");
 
 /* ---- finding the broken rules ---- */
 

@@ -266,7 +266,7 @@ static void write_placeholder(struct writer *w, const struct rules_case *c,
     write_text(w, is_second ? bar + 1 : placeholder, is_second ? n - first - 1 : first);
     return;
   }
-  for (uint32_t i = 0; i < sizeof lists / sizeof *lists; i++)
+  for (uint32_t i = 0; i < COUNT_OF(lists); i++)
     if (strlen(lists[i].mark) == n && memcmp(lists[i].mark, placeholder, n) == 0) {
       write_list(w, lists[i].item);
       return;
@@ -277,7 +277,7 @@ static void write_placeholder(struct writer *w, const struct rules_case *c,
                                                             ? c->why_not_symbolic
                                                             : "it has C code"}};
   const char *name = name_of(s, placeholder, n);
-  for (uint32_t i = 0; i < sizeof reason / sizeof *reason; i++)
+  for (uint32_t i = 0; i < COUNT_OF(reason); i++)
     if (strlen(reason[i][0]) == n && memcmp(reason[i][0], placeholder, n) == 0)
       name = reason[i][1];
   if (name != NULL)

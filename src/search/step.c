@@ -318,7 +318,7 @@ static uint32_t notify_watches(struct worker *w, struct open_range *range, uint3
     uint32_t at = watch->answered(watch->context, range->rows, from, to, put);
     while (at < to && put && search_migrate(w->search, range->rows, range->from, to))
       at = watch->answered(watch->context, range->rows, at, to, put);
-    first_failed = at < first_failed ? at : first_failed;
+    first_failed = MIN_OF(at, first_failed);
   }
   return first_failed;
 }
@@ -365,8 +365,7 @@ static inline uint32_t admit(struct worker *w, struct open_range *range, uint32_
   struct search_stats *stats = &w->stats;
   struct rows *rows = range->rows;
   stats->stored += fresh;
-  if (stats->stored > stats->peak.stored)
-    stats->peak.stored = stats->stored;
+  stats->peak.stored = MAX_OF(stats->peak.stored, stats->stored);
   w->found += fresh;
   if (rows->encoded != NULL &&
       (s->shape->n_properties > 0 || s->watched != 0 || s->options->visit != NULL))
@@ -406,7 +405,7 @@ static uint64_t capacity_left(struct worker *w) {
   if (stored >= states)
     return search_defers(w->search) ? UINT64_MAX : 0; /* candidates are not stored yet */
   uint64_t capacity = tree_capacity_left(w->search);
-  return capacity < states - stored ? capacity : states - stored;
+  return MIN_OF(capacity, states - stored);
 }
 
 /* Puts rows [at, end), or only looks them up if the capacity is 0. Returns the first row that

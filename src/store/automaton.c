@@ -154,7 +154,7 @@ static bool read_word(struct automaton_worker *w, uint32_t valid, uint32_t i) {
  * next one. */
 static bool walk(struct automaton_worker *w, uint32_t i) {
   struct store *s = w->base.store;
-  uint32_t d = w->first[i] < w->valid ? w->first[i] : w->valid, last = w->last[i];
+  uint32_t d = MIN_OF(w->first[i], w->valid), last = w->last[i];
   bool complete = w->valid == s->length;
   w->path[0] = s->root;
   w->known = 0;
@@ -270,7 +270,7 @@ static bool add_word(struct automaton_worker *w) {
 /* Computes the letters of up to PARTS_BATCH rows. Returns how many rows were done. */
 static uint32_t number_rows(struct automaton_worker *w, const struct ts_batch *batch,
                             uint32_t from, uint32_t to, bool add) {
-  uint32_t n = to - from < PARTS_BATCH ? to - from : PARTS_BATCH;
+  uint32_t n = MIN_OF(to - from, PARTS_BATCH);
   parts_cut(&w->parts, batch, from, n);
   n = parts_number(&w->parts, n, add);
   if (n > 0)
@@ -373,7 +373,7 @@ static bool number_sample(struct store *s, const struct ts_batch *sample) {
   if (!ok)
     return false;
   for (uint32_t from = 0, n; ok && from < sample->n; from += n) {
-    n = sample->n - from < PARTS_BATCH ? sample->n - from : PARTS_BATCH;
+    n = MIN_OF(sample->n - from, PARTS_BATCH);
     parts_cut(&parts, sample, from, n);
     ok = parts_number(&parts, n, true) == n;
   }

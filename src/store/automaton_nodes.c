@@ -141,7 +141,7 @@ bool automaton_nodes_reserve(struct automaton_nodes *t, uint64_t nodes, uint64_t
   if (needed > UINT32_MAX)
     return false;
   uint64_t bytes = t->capacity * sizeof *t->unit, next = t->capacity + t->capacity / 8;
-  next = array_size((next < needed + 512 ? needed + 512 : next) * sizeof *t->unit);
+  next = array_size(MAX_OF(needed + 512, next) * sizeof *t->unit);
   uint64_t *unit = array_resize(t->budget, BUDGET_STORE, t->unit, bytes, next);
   if (!unit)
     return false;
@@ -155,7 +155,7 @@ static void add(struct automaton_change *c, uint32_t low, uint32_t child) {
   uint32_t last = c->n_added > 0 ? c->edge[c->n_added - 1].child : AUTOMATON_DEAD;
   if ((c->n_added > 0 || c->from == 0) && last == child)
     return;
-  assert(c->n_added < sizeof c->edge / sizeof *c->edge);
+  assert(c->n_added < COUNT_OF(c->edge));
   assert(c->n_added == 0 || c->edge[c->n_added - 1].low < low);
   c->edge[c->n_added++] = (struct automaton_edge){low, child};
 }
@@ -299,7 +299,7 @@ static uint32_t copy(struct automaton_nodes *t, const struct automaton_change *c
   node->refs = 1;
   node->hash = c->hash;
   node->n = n;
-  t->widest = n > t->widest ? n : t->widest;
+  t->widest = MAX_OF(n, t->widest);
   memcpy(node->edge + c->from, c->edge, c->n_added * sizeof *c->edge);
   if (c->old) {
     memcpy(node->edge, c->old->edge, c->from * sizeof *c->edge);
@@ -328,7 +328,7 @@ static void change_in_place(struct automaton_nodes *t, uint32_t id,
   memmove(node->edge + rest, node->edge + c->from + c->n_removed, (n - rest) * sizeof *c->edge);
   memcpy(node->edge + c->from, c->edge, c->n_added * sizeof *c->edge);
   node->n = n;
-  t->widest = n > t->widest ? n : t->widest;
+  t->widest = MAX_OF(n, t->widest);
   node->hash = c->hash;
   link_node(t, id);
   for (uint32_t i = 0; i < c->n_removed; i++)

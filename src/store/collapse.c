@@ -207,7 +207,7 @@ static uint32_t collapse_put(struct store_work *work, struct rows *rows, uint32_
   const struct store *s = work->store;
   struct batch_probe probe;
   while (from < to) {
-    uint32_t n = to - from < BATCH_PROBE_ROWS ? to - from : BATCH_PROBE_ROWS;
+    uint32_t n = MIN_OF(to - from, BATCH_PROBE_ROWS);
     for (uint32_t i = 0; i < n; i++)
       probe.hash[i] = masked_hash(s, rows->hash[from + i]);
     uint32_t done = (s->simd ? put_simd : put_plain)(w, rows, &probe, from, n);

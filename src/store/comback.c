@@ -279,7 +279,7 @@ static void space_anchors(struct store *s) {
     return;
   uint64_t most = n < 1 << 16 ? FEW : BYTES;
   b->anchor_gap = taken + 1 < most ? whole / (most - taken) : whole;
-  b->anchor_gap = b->anchor_gap < MIN_GAP ? MIN_GAP : b->anchor_gap;
+  b->anchor_gap = MAX_OF(MIN_GAP, b->anchor_gap);
 }
 
 /* Stores row i. False, and it is not stored, if memory ran out. */

@@ -36,7 +36,7 @@ struct store {
 
 /* Must be called whenever the width changes. */
 static void set_chance(struct store *s) {
-  uint32_t width = s->values.layout.width, bits = width < s->hash_bits ? width : s->hash_bits;
+  uint32_t width = s->values.layout.width, bits = MIN_OF(width, s->hash_bits);
   s->value_chance = 1 / ((double)(UINT64_C(1) << (bits - 1)) * 2);
 }
 

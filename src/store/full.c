@@ -433,7 +433,7 @@ static uint32_t put_many(struct full_worker *worker, struct rows *rows, uint32_t
   struct chunk w;
   w.worker = worker;
   while (from < to) {
-    uint32_t n = to - from < s->rows ? to - from : s->rows;
+    uint32_t n = MIN_OF(to - from, s->rows);
     for (uint32_t i = 0; i < n; i++)
       w.probe.hash[i] = masked_hash(s, rows->hash[from + i]);
     if (s->index.simd)
@@ -616,7 +616,7 @@ static bool take_codec(struct store *s, const struct store_config *config) {
 static struct store *full_open(const struct store_config *config) {
   struct pack *pack = pack_open_sparse(config->shape, config->budget);
   uint32_t row_bytes = pack ? pack_spacing(pack) : 1, rows = FULL_PACKED / row_bytes;
-  rows = rows < 1 ? 1 : rows > FULL_BATCH ? FULL_BATCH : rows;
+  rows = rows < 1 ? 1 : MIN_OF(FULL_BATCH, rows);
   struct store *s = pack ? budget_alloc(config->budget, BUDGET_STORE, sizeof *s) : NULL;
   if (s && !index_open(&s->index, config->budget, BUDGET_STORE, config->hash_bits != 0)) {
     budget_free(config->budget, BUDGET_STORE, s, sizeof *s);

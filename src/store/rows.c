@@ -11,13 +11,13 @@ uint32_t rows_batch_size(const struct ts_shape *shape) {
   enum { MAX_ROWS = 112, MIN_ROWS = 32, BYTES = 48 << 10 };
   uint32_t stride = ts_stride(shape);
   uint32_t rows = stride == 0 ? MAX_ROWS : BYTES / stride;
-  return rows < MIN_ROWS ? MIN_ROWS : rows > MAX_ROWS ? MAX_ROWS : rows;
+  return rows < MIN_ROWS ? MIN_ROWS : MIN_OF(MAX_ROWS, rows);
 }
 
 uint32_t rows_max_events(const struct ts_shape *shape) {
   enum { MAX_ROWS = 128 };
   uint32_t n = shape->max_events;
-  return n < 1 ? 1 : n > MAX_ROWS ? MAX_ROWS : n;
+  return n < 1 ? 1 : MIN_OF(MAX_ROWS, n);
 }
 
 /* Takes `bytes` from the block, keeping the 64-byte alignment that vector instructions
@@ -73,7 +73,7 @@ void rows_serialize(struct rows *rows, struct sink *sink) {
   rows->batch.n = (uint32_t)n;
   sink_pass(sink, rows->batch.rows, n * rows->batch.stride);
   sink_pass(sink, rows->batch.edge, n * sizeof *rows->batch.edge);
-  for (uint32_t i = 0; i < sizeof word / sizeof *word; i++)
+  for (uint32_t i = 0; i < COUNT_OF(word); i++)
     sink_pass(sink, word[i], n * sizeof *word[i]);
   sink_pass(sink, rows->answer, n);
 }

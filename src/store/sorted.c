@@ -133,7 +133,7 @@ static bool cache_links(struct store *s, uint64_t number) {
   const struct writer *writer = &s->runs.log_writer;
   struct run *links = s->runs.links;
   const uint64_t start = number < links->n ? 0 : links->n;
-  const uint64_t first = number - bits_min(number - start, CACHED_LINKS - 1);
+  const uint64_t first = number - MIN_OF(number - start, CACHED_LINKS - 1);
   s->n_cached = 0;
   if (number >= links->n) {
     if (writer->run != links || number - start >= writer->n)

@@ -40,7 +40,7 @@ static const struct interface_function functions[] = {
 };
 
 const char *store_broken(const struct store_kind *kind) {
-  return interface_mismatch(kind, kind->has, functions, sizeof functions / sizeof *functions);
+  return interface_mismatch(kind, kind->has, functions, COUNT_OF(functions));
 }
 
 const struct store_kind *store_by_name(const char *name) {

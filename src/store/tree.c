@@ -219,7 +219,7 @@ static uint32_t tree_put(struct store_work *work, struct rows *rows, uint32_t fr
   while (from < to) {
     if (s->removed > s->root.entries + TREE_MIN_SWEEP)
       sweep_parts(worker);
-    uint32_t n = to - from < PARTS_BATCH ? to - from : PARTS_BATCH;
+    uint32_t n = MIN_OF(to - from, PARTS_BATCH);
     if (from < rows->on_match.notified) /* a retry: the hook must not see a row twice */
       n = 1;
     uint32_t done = store_was_handled(rows, from) ? 1 : put_some(worker, rows, from, n);
@@ -235,7 +235,7 @@ static void tree_find(struct store_work *work, struct rows *rows, uint32_t from,
   struct cleary_key key[PARTS_BATCH];
   uint64_t *ref = rows->ref;
   for (uint32_t n; from < to; from += n) {
-    n = to - from < PARTS_BATCH ? to - from : PARTS_BATCH;
+    n = MIN_OF(to - from, PARTS_BATCH);
     pair_rows(worker_of(work), &rows->batch, from, n, false, ref + from);
     for (uint32_t i = 0; i < n; i++) {
       key[i] = key_of(s, ref[from + i]);

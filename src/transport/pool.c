@@ -63,11 +63,11 @@ static size_t stack_of(struct pool_threads threads) {
 
 uint32_t pool_fit(struct pool_threads threads, const struct budget *budget) {
   const uint64_t fit = 1 + budget_left_nominal(budget) / STACKS_PART / stack_of(threads);
-  return threads.n < 1 ? 1 : threads.n < fit ? threads.n : (uint32_t)fit;
+  return threads.n < 1 ? 1 : (uint32_t)MIN_OF(threads.n, fit);
 }
 
 struct pool *pool_open(uint32_t jobs, struct pool_threads wanted, struct budget *budget) {
-  const uint32_t fit = pool_fit(wanted, budget), threads = fit < jobs ? fit : jobs;
+  const uint32_t fit = pool_fit(wanted, budget), threads = MIN_OF(fit, jobs);
   const uint64_t stacks = (uint64_t)(threads - 1) * stack_of(wanted);
   if (!budget_claim(budget, BUDGET_OTHER, stacks))
     return NULL;

@@ -1,6 +1,7 @@
 /* ranks.c - finds and loads the MPI module, so that the program itself needs no MPI. */
 #include "transport/ranks.h"
 
+#include "base/bits.h"
 #include "base/system/system.h"
 
 #include <dlfcn.h>
@@ -17,7 +18,7 @@ static bool find_module(char *path, size_t size) {
   if (!system_own_path(program))
     return false;
   const char *slash = strrchr(program, '/');
-  for (size_t i = 0; slash != NULL && i < sizeof module_paths / sizeof *module_paths; i++) {
+  for (size_t i = 0; slash != NULL && i < COUNT_OF(module_paths); i++) {
     snprintf(path, size, "%.*s/%s", (int)(slash - program), program, module_paths[i]);
     if (access(path, F_OK) == 0)
       return true;

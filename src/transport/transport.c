@@ -113,9 +113,9 @@ uint32_t transport_next_sender(const struct transport *t, uint32_t to, uint32_t 
       k += (uint32_t)__builtin_ctzll(bits);
       break;
     }
-    k += to_end < to_word ? to_end : to_word;
+    k += MIN_OF(to_end, to_word);
   }
-  return k < t->n ? k : t->n;
+  return MIN_OF(k, t->n);
 }
 
 /* ---- between ranks ---- */

@@ -77,7 +77,7 @@ struct codec *codec_open(const struct ts_shape *shape, struct budget *budget) {
   assert(ts_stride(shape) <= CODEC_MAX_STRIDE);
   enum { TABLES = 11 };
   const uint32_t declared = declared_bits(shape);
-  const uint32_t bits = declared < 8 * CODEC_MAX_BYTES ? declared : 8 * CODEC_MAX_BYTES;
+  const uint32_t bits = MIN_OF(declared, 8 * CODEC_MAX_BYTES);
   const size_t n = ts_stride(shape) / 8 + 1, fields = FIELDS_PER_WORD * n + SPARE_FIELDS;
   const size_t size = sizeof(struct codec) + n * TABLES * sizeof(uint64_t) +
                       fields * (sizeof(struct field) + sizeof(struct pack_moves)) +
@@ -253,7 +253,7 @@ PACK_INLINE bool encode_changes(struct codec *restrict c, const uint8_t *row, ui
   uint64_t lacking = length == c->encoder.row[words] ? 0 : change(c, words, length, &n);
   for (uint32_t from = 0; from < words; from += 64) {
     uint64_t left = differences(row + 8 * from, (const uint8_t *)(c->encoder.row + from),
-                                words - from < 64 ? words - from : 64);
+                                MIN_OF(words - from, 64));
     for (; left != 0; left &= left - 1) {
       const size_t i = from + (uint32_t)__builtin_ctzll(left);
       lacking |= change(c, i, pack_load(row + 8 * i), &n);

@@ -43,7 +43,7 @@ static bool overwrite_all(const struct ts_shape *shape, const struct ts_facts *f
   for (uint32_t i = 0; i < f->dead.n; i++) {
     const struct ts_dead *d = &f->dead.at[i];
     const uint32_t location = facts_location(shape, &d->process, state);
-    const uint32_t l = location < d->n_locations ? location : d->n_locations;
+    const uint32_t l = MIN_OF(location, d->n_locations);
     for (uint32_t k = d->start[l]; k < d->start[l + 1]; k++) {
       const uint32_t first = d->slots[k].first + (d->slots[k].is_own ? d->shift : 0);
       overwrite(&shape->slot[first], d->slots[k].n, state, random);

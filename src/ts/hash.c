@@ -112,8 +112,8 @@ PACK_INLINE uint64_t mix_changes(const struct hash *h, const uint8_t *old, const
                                  uint32_t from, uint32_t to, pack_differences_fn *differences) {
   uint64_t sum = 0;
   for (; from < to; from += 64)
-    for (uint64_t left = differences(old + 8 * (size_t)from, new + 8 * (size_t)from,
-                                     to - from < 64 ? to - from : 64);
+    for (uint64_t left =
+             differences(old + 8 * (size_t)from, new + 8 * (size_t)from, MIN_OF(to - from, 64));
          left != 0; left &= left - 1)
       sum ^= mix_change(h, old, new, from + (uint32_t)__builtin_ctzll(left));
   return sum;
@@ -136,9 +136,8 @@ PACK_INLINE uint64_t mix_parts(const struct hash *h, const uint8_t *old, const u
   uint32_t done = 0;
   for (; changed; changed &= changed - 1) {
     struct words_range part = h->part[__builtin_ctzll(changed)];
-    sum ^= mix_changes(h, old, new, part.from > done ? part.from : done, part.to, differences);
-    if (part.to > done)
-      done = part.to;
+    sum ^= mix_changes(h, old, new, MAX_OF(part.from, done), part.to, differences);
+    done = MAX_OF(done, part.to);
   }
   return sum;
 }
@@ -178,9 +177,8 @@ PACK_BMI2 static void follow_native(struct hash *h, const uint8_t *row) {
   uint8_t *last = (uint8_t *)h->last;
   uint64_t sum = h->last_sum;
   for (uint32_t from = 0; from < h->words; from += 64)
-    for (uint64_t left =
-             pack_differences_native(last + 8 * (size_t)from, row + 8 * (size_t)from,
-                                     h->words - from < 64 ? h->words - from : 64);
+    for (uint64_t left = pack_differences_native(
+             last + 8 * (size_t)from, row + 8 * (size_t)from, MIN_OF(h->words - from, 64));
          left != 0; left &= left - 1) {
       const uint32_t i = from + (uint32_t)__builtin_ctzll(left);
       sum ^= mix_change(h, last, row, i);

@@ -66,8 +66,8 @@ static size_t row_bytes(const struct independence *ind) {
 
 static uint32_t row_limit(const struct independence *ind) {
   uint64_t max = budget_limit(ind->budget) / BUDGET_FRACTION / (row_bytes(ind) + 1);
-  max = max < MIN_ROWS ? MIN_ROWS : max;
-  return max < ind->shape->n_actions ? (uint32_t)max : ind->shape->n_actions;
+  max = MAX_OF(MIN_ROWS, max);
+  return (uint32_t)MIN_OF(max, ind->shape->n_actions);
 }
 
 struct independence *independence_open(const struct ts_shape *shape, const uint32_t *rank,

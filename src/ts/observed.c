@@ -69,7 +69,7 @@ struct observed *observed_open(const struct ts_shape *shape, struct budget *budg
   o->budget = budget;
   o->bytes = sizeof *o;
   o->n_slots = shape->n_slots;
-  o->n_listed = o->n_slots < OBSERVED_SLOTS ? o->n_slots : OBSERVED_SLOTS;
+  o->n_listed = MIN_OF(o->n_slots, OBSERVED_SLOTS);
   o->stride = ts_stride(shape);
   o->row = allocate(o, o->stride, 1);
   o->range = allocate(o, o->n_slots, sizeof *o->range);
@@ -137,8 +137,8 @@ bool observed_add(struct observed *o, const uint8_t *state, uint32_t length) {
     if (value == it->last && it->low <= it->high)
       continue;
     is_new |= value < it->low || value > it->high;
-    it->low = value < it->low ? value : it->low;
-    it->high = value > it->high ? value : it->high;
+    it->low = MIN_OF(value, it->low);
+    it->high = MAX_OF(value, it->high);
     it->last = value;
     if (i < o->n_listed) {
       is_new |= list_value(o, i, value);

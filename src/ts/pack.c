@@ -209,9 +209,7 @@ PACK_INLINE uint32_t gather_sparse(const struct pack *p, const uint8_t *row, uin
   uint8_t *at = out + p->bitmap_bytes;
   for (uint32_t from = 0; from < p->words; from += 64, row += 512) {
     const struct pack_word *w = p->word + from;
-    uint64_t bitmap = find_nonzero(row, words <= from       ? 0
-                                        : words - from < 64 ? words - from
-                                                            : 64);
+    uint64_t bitmap = find_nonzero(row, words <= from ? 0 : MIN_OF(words - from, 64));
     for (uint64_t left = bitmap; left != 0; left &= left - 1) {
       uint32_t i = (uint32_t)__builtin_ctzll(left);
       pack_store(at, word(w[i].mask, &moves[from + i], pack_load(row + 8 * i)));
@@ -404,7 +402,7 @@ PACK_INLINE void scatter_sparse(const struct pack *p, const uint8_t *packed, uin
     const struct pack_moves *moves = p->moves + from;
     uint64_t bitmap = 0;
     uint32_t bytes = p->bitmap_bytes - from / 8;
-    memcpy(&bitmap, packed + from / 8, bytes < 8 ? bytes : 8);
+    memcpy(&bitmap, packed + from / 8, MIN_OF(bytes, 8));
     for (; bitmap != 0; bitmap &= bitmap - 1) {
       uint32_t i = (uint32_t)__builtin_ctzll(bitmap);
       pack_store(row + 8 * i, word(w[i].mask, &moves[i], pack_load(at)));

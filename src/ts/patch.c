@@ -73,7 +73,7 @@ PACK_INLINE uint8_t *put_words(const struct pack *p, const uint8_t *row, struct 
                                pack_bitmap_fn *find_nonzero) {
   enum { STEP = 56 }; /* this many bits fit into eight bytes at any bit offset */
   for (uint32_t from = r.from; from < r.to; from += STEP) {
-    uint32_t n = r.to - from < STEP ? r.to - from : STEP;
+    uint32_t n = MIN_OF(r.to - from, STEP);
     uint64_t nonzero = find_nonzero(row + 8 * (size_t)from, n),
              all = pack_load(bitmap + from / 8);
     all &= ~(bits_lowest(n) << from % 8);
@@ -99,7 +99,7 @@ PACK_INLINE void put_range(const struct patch *patch, const uint8_t *row, struct
                            pack_bitmap_fn *find_nonzero) {
   const struct pack *p = patch->pack;
   const uint32_t *at = patch->at;
-  r.from = r.from > to->done ? r.from : to->done;
+  r.from = MAX_OF(r.from, to->done);
   if (r.from >= r.to)
     return;
   memcpy(to->out, patch->parent + at[to->done], at[r.from] - at[to->done]);

@@ -52,7 +52,7 @@ struct samples *samples_open(const struct ts_shape *shape, struct budget *budget
   s->n_actions = shape->n_actions;
   s->n_statements = n_statements;
   s->end_unseen = n_statements;
-  s->max_bytes = part < MAX_BYTES ? part : MAX_BYTES;
+  s->max_bytes = MIN_OF(part, MAX_BYTES);
   s->seen = (uint8_t *)s->uses + counter_bytes(s->n_actions);
   return s;
 }
@@ -82,7 +82,7 @@ static uint64_t action_bytes(uint64_t n_chosen) {
 static __attribute__((noinline)) void keep(struct samples *s, const uint8_t *state,
                                            struct trailer t, const struct ts_edge *chosen) {
   const uint64_t bytes = s->stride + action_bytes(t.n_chosen) + sizeof t;
-  if (s->used + bytes > s->max_bytes >> (t.rank < 2 ? t.rank : 2) || !reserve(s, bytes)) {
+  if (s->used + bytes > s->max_bytes >> MIN_OF(t.rank, 2) || !reserve(s, bytes)) {
     s->has_gaps = true;
     return;
   }

@@ -77,7 +77,7 @@ static void fill(struct disk_file *file, uint8_t data[FILE_BYTES]) {
   for (size_t i = 0; i < FILE_BYTES; i++)
     data[i] = (uint8_t)bits_next_random(&random);
   for (size_t n = 1; file->size < FILE_BYTES; n *= 3)
-    assert_true(disk_append(file, data + file->size, bits_min(n, FILE_BYTES - file->size)));
+    assert_true(disk_append(file, data + file->size, MIN_OF(n, FILE_BYTES - file->size)));
 }
 
 static void damage_to_any_byte_is_noticed(void **state) {

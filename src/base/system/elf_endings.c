@@ -6,6 +6,7 @@
  */
 #include "base/system/object.h"
 
+#include "base/bits.h"
 #include "base/guard.h"
 #include "base/trial_files.h"
 
@@ -98,7 +99,7 @@ static long on_syscall(long number, ...) {
   long a[6];
   va_list rest;
   va_start(rest, number);
-  for (size_t i = 0; i < sizeof a / sizeof *a; i++)
+  for (size_t i = 0; i < COUNT_OF(a); i++)
     a[i] = va_arg(rest, long);
   va_end(rest);
   if (number == SYS_exit_group || number == SYS_execve || number == SYS_execveat ||
@@ -183,7 +184,7 @@ static const struct {
     BY("fopen", trial_files_open),
     BY("fopen64", trial_files_open),
     BY("fclose", trial_files_close)};
-enum { SUBSTITUTES = sizeof substitutes / sizeof *substitutes };
+enum { SUBSTITUTES = COUNT_OF(substitutes) };
 
 const void *object_substitute(const char *name) {
   for (size_t i = 0; i < SUBSTITUTES; i++)

@@ -143,7 +143,7 @@ bool system_is_in_memory(const char *folder) {
 
 static bool read_link(const char *link, char path[PATH_MAX]) {
   const ssize_t n = readlink(link, path, PATH_MAX - 1);
-  path[n > 0 ? n : 0] = '\0';
+  path[MAX_OF(n, 0)] = '\0';
   return n > 0;
 }
 

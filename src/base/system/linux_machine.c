@@ -6,6 +6,7 @@
  * since a container often sees only some of them. In version 1, memory.stat also has the
  * lowest limit of the levels that it does not see.
  */
+#include "base/bits.h"
 #include "base/machine.h"
 
 #include <errno.h>
@@ -33,10 +34,6 @@ struct resource {
   /* What one group allows, or UINT64_MAX if it sets no limit. */
   uint64_t (*level)(const char *folder, const struct group_files *);
 };
-
-static uint64_t smaller(uint64_t a, uint64_t b) {
-  return a < b ? a : b;
-}
 
 /* a - b, or 0. */
 static uint64_t left(uint64_t a, uint64_t b) {
@@ -74,7 +71,7 @@ static uint64_t group_level_free(const char *folder, const struct group_files *f
     group_number(folder, files->throttle, "", &throttle);
   if (files->inherited != NULL)
     group_number(folder, "memory.stat", files->inherited, &inherited);
-  limit = smaller(limit, smaller(throttle, inherited));
+  limit = MIN_OF(limit, MIN_OF(throttle, inherited));
   if (limit == UINT64_MAX)
     return UINT64_MAX;
   group_number(folder, files->usage, "", &usage);
@@ -128,7 +125,7 @@ static uint64_t group_allows(const char *root, const struct resource *resource,
   const size_t top = strlen(root) + strlen(files->mount);
   uint64_t allowed = UINT64_MAX;
   for (;;) {
-    allowed = smaller(allowed, resource->level(folder, files));
+    allowed = MIN_OF(allowed, resource->level(folder, files));
     if (strlen(folder) <= top)
       return allowed;
     *strrchr(folder, '/') = '\0';
@@ -166,9 +163,9 @@ static uint64_t groups_allow(const char *root, const struct resource *resource) 
     *group++ = '\0';
     controllers++;
     if (*controllers == '\0')
-      allowed = smaller(allowed, group_allows(root, resource, &resource->v2, group));
+      allowed = MIN_OF(allowed, group_allows(root, resource, &resource->v2, group));
     else if (controls(controllers, resource->controller))
-      allowed = smaller(allowed, group_allows(root, resource, &resource->v1, group));
+      allowed = MIN_OF(allowed, group_allows(root, resource, &resource->v1, group));
   }
   fclose(file);
   return allowed;
@@ -204,7 +201,7 @@ uint64_t machine_process_memory(void) {
   if (getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY)
     free_bytes = left(limit.rlim_cur, pages.total);
   if (getrlimit(RLIMIT_DATA, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY)
-    free_bytes = smaller(free_bytes, left(limit.rlim_cur, pages.data));
+    free_bytes = MIN_OF(free_bytes, left(limit.rlim_cur, pages.data));
   return free_bytes;
 }
 
@@ -215,7 +212,7 @@ uint64_t machine_system_memory(const char *root) {
   uint64_t free_bytes = UINT64_MAX;
   if (read_number(path, "MemAvailable:", &kibibytes))
     free_bytes = kibibytes * 1024;
-  return smaller(free_bytes, groups_allow(root, &group_memory));
+  return MIN_OF(free_bytes, groups_allow(root, &group_memory));
 }
 
 uint64_t machine_total_memory(const char *root) {
@@ -250,8 +247,7 @@ uint64_t machine_own_memory(void) {
   uint64_t uncounted = 0;
   dl_iterate_phdr(add_compressor, &uncounted);
   const uint64_t mapped = left(libraries * 1024, uncounted) + machine_program_bytes();
-  return left(pages.resident, pages.shared) + (mapped > pages.shared ? mapped : pages.shared) +
-         STACK_BYTES;
+  return left(pages.resident, pages.shared) + MAX_OF(mapped, pages.shared) + STACK_BYTES;
 }
 
 uint64_t machine_peak_resident(void) {
@@ -280,7 +276,7 @@ static uint32_t affinity(void) {
 }
 
 uint32_t machine_system_cpus(const char *root) {
-  return (uint32_t)smaller(affinity(), groups_allow(root, &group_cpus));
+  return (uint32_t)MIN_OF(affinity(), groups_allow(root, &group_cpus));
 }
 
 _Static_assert(sizeof(struct machine_binding) == sizeof(cpu_set_t),

@@ -1,6 +1,7 @@
 /* macho.c - shared objects on macOS. See object.h. */
 #include "base/system/object.h"
 
+#include "base/bits.h"
 #include "base/machine.h"
 
 #include <dlfcn.h>
@@ -22,7 +23,7 @@ const char *object_link_flag(bool is_user_code) {
 void *object_open_library(const char *name, const char *version, int mode) {
   static const char *const folder[] = {"/usr/lib/", "/opt/homebrew/lib/", "/usr/local/lib/"};
   void *handle = NULL;
-  for (size_t i = 0; i < sizeof folder / sizeof *folder && handle == NULL; i++) {
+  for (size_t i = 0; i < COUNT_OF(folder) && handle == NULL; i++) {
     char path[100];
     snprintf(path, sizeof path, "%s%s%s.dylib", folder[i], name, version);
     handle = dlopen(path, mode);

@@ -4,6 +4,7 @@
  */
 #include "base/machine.h"
 
+#include "base/bits.h"
 #include "base/system/system.h"
 
 #include <string.h>
@@ -31,7 +32,7 @@ void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge) {
   enum { STEP = 1 << 20 };
   char *at = system_map(bytes, huge);
   for (size_t done = 0; at != NULL && done < old_bytes; done += STEP) {
-    const size_t n = old_bytes - done < STEP ? old_bytes - done : STEP;
+    const size_t n = MIN_OF(old_bytes - done, STEP);
     memcpy(at + done, (char *)old + done, n);
     munmap((char *)old + done, n);
   }
@@ -75,7 +76,7 @@ uint64_t machine_process_memory(void) {
     if (getrlimit(i == 0 ? RLIMIT_AS : RLIMIT_DATA, &limit) == 0 &&
         limit.rlim_cur != RLIM_INFINITY) {
       const uint64_t left = limit.rlim_cur > used ? limit.rlim_cur - used : 0;
-      bytes = left < bytes ? left : bytes;
+      bytes = MIN_OF(left, bytes);
     }
   return bytes;
 }

@@ -1,4 +1,5 @@
 /* posix_sort.c - a merge sort in place, which needs no memory and cannot fail. See sort.h. */
+#include "base/bits.h"
 #include "base/system/sort.h"
 
 typedef int plain_order(const void *, const void *);
@@ -26,7 +27,7 @@ static void merge(const struct order *o, char *at, size_t left, size_t right) {
   if (left == 0 || right == 0 || o->compare(middle - size, middle, o->context) <= 0)
     return;
   size_t k = half > right ? half - right : 0;
-  for (size_t most = left < half ? left : half; k < most;) {
+  for (size_t most = MIN_OF(left, half); k < most;) {
     const size_t i = (k + most) / 2;
     if (o->compare(at + i * size, middle + (half - i - 1) * size, o->context) <= 0)
       k = i + 1;

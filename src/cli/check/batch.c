@@ -211,7 +211,7 @@ static void print_counts(const struct batch *s) {
                                              OUTCOME_INCONCLUSIVE, OUTCOME_REJECTED};
   const char *mark = ": ";
   printf("\n%u %s%s", s->n_all, s->sizes.n > 0 ? "size" : "model", number_plural(s->n_all));
-  for (uint32_t k = 0; k < sizeof all / sizeof *all; k++) {
+  for (uint32_t k = 0; k < COUNT_OF(all); k++) {
     uint32_t n = 0;
     for (uint32_t i = 0; i < s->n; i++)
       if (s->reply[i].head.verdict == all[k])
@@ -237,8 +237,7 @@ static void batch_print_rows(struct batch *s) {
   if (s->width == 0) {
     s->width = 5;
     for (uint32_t i = 0; i < s->n_all; i++)
-      if (utf8_width(s->reply[i].label) > s->width)
-        s->width = utf8_width(s->reply[i].label);
+      s->width = MAX_OF(s->width, utf8_width(s->reply[i].label));
     printf("%s%-*s  %s%-12s  %13s  %9s%s\n", s->o->value[OPTION_STATS].given ? "\n" : "",
            s->width,
            varies    ? "size"
@@ -280,7 +279,7 @@ static bool has_several_models(const struct options *o) {
 static enum option single_option(const struct options *o) {
   static const enum option single[] = {OPTION_TRAIL, OPTION_CHECKPOINT, OPTION_RESUME,
                                        OPTION_QUERIES, OPTION_ALL_TRAILS};
-  for (uint32_t i = has_several_models(o) ? 0 : 1; i < sizeof single / sizeof *single; i++)
+  for (uint32_t i = has_several_models(o) ? 0 : 1; i < COUNT_OF(single); i++)
     if (o->value[single[i]].given)
       return single[i];
   return OPTIONS;
@@ -307,7 +306,7 @@ bool batch_is_requested(const struct options *o) {
 static enum outcome_verdict verdict_of_all(const struct batch *s) {
   static const enum outcome_verdict order[] = {OUTCOME_REJECTED, OUTCOME_VIOLATED,
                                                OUTCOME_INCONCLUSIVE};
-  for (uint32_t k = 0; k < sizeof order / sizeof *order; k++)
+  for (uint32_t k = 0; k < COUNT_OF(order); k++)
     for (uint32_t i = 0; i < s->n; i++)
       if (s->reply[i].head.verdict == order[k])
         return order[k];
@@ -317,7 +316,7 @@ static enum outcome_verdict verdict_of_all(const struct batch *s) {
 /* Likewise for the statuses. */
 static int status_of_all(const struct batch *s) {
   static const int order[] = {EXIT_INVALID, EXIT_VIOLATED, EXIT_INCONCLUSIVE};
-  for (uint32_t k = 0; k < sizeof order / sizeof *order; k++)
+  for (uint32_t k = 0; k < COUNT_OF(order); k++)
     for (uint32_t i = 0; i < s->n; i++)
       if (s->reply[i].head.status == order[k])
         return order[k];
@@ -376,7 +375,7 @@ static const struct report {
   void (*write)(const struct batch *, FILE *);
 } reports[] = {{OPTION_JSON, &outfile_json, write_objects},
                {OPTION_JUNIT, &outfile_junit, write_suites}};
-enum { N_REPORTS = sizeof reports / sizeof *reports };
+enum { N_REPORTS = COUNT_OF(reports) };
 
 /* The models and checks whose inputs no output may overwrite. */
 static struct target_batch inputs_of(const struct batch *s) {

@@ -90,8 +90,7 @@ static struct child_head head_of(const struct outcome *outcome) {
   head.states = head.stored == UINT64_MAX ? outcome_states(&outcome->result->stats)
                                           : number_grouped(head.stored);
   for (uint32_t i = 0; i < outcome->n_claims; i++)
-    if (outcome->claim[i].stored > head.largest)
-      head.largest = outcome->claim[i].stored;
+    head.largest = MAX_OF(head.largest, outcome->claim[i].stored);
   head.is_abstract = outcome->abstracted != NULL;
   for (uint32_t i = 0; i < outcome->n_claims; i++)
     head.is_abstract |= outcome->claim[i].abstracted != NULL;
@@ -367,7 +366,7 @@ void child_show_messages(const struct child *reply) {
   static const char *const kind[] = {"error: ", "warning: ", "note: "};
   for (const char *line = reply->text[CHILD_MESSAGES]; *line != '\0';) {
     const size_t n = strcspn(line, "\n");
-    for (uint32_t i = 0; i < sizeof kind / sizeof *kind; i++)
+    for (uint32_t i = 0; i < COUNT_OF(kind); i++)
       if (strncmp(line, kind[i], strlen(kind[i])) == 0 &&
           strncmp(line + strlen(kind[i]), reply->title, strlen(reply->title)) != 0)
         fprintf(stderr, "%s: ", reply->title);

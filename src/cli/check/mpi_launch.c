@@ -37,10 +37,6 @@ enum {
   LATENCY_SAMPLES = 4
 };
 
-static uint64_t smaller(uint64_t a, uint64_t b) {
-  return a < b ? a : b;
-}
-
 /* Divides the host's free memory among its ranks, or warns if --memory exceeds a rank's share.
  * The limits of a process are not divided. Unless they are lower, rank 0 gets the budget of the
  * whole host, and counts the others against it. */
@@ -57,7 +53,7 @@ static void share_memory(struct cluster *c, struct options *o) {
   if (!memory->given && of_host != UINT64_MAX) {
     /* Slurm's grant includes the ranks themselves. */
     const uint64_t left = share > own ? share - own : 0;
-    c->memory = budget_default_limit(smaller(left, of_process), own);
+    c->memory = budget_default_limit(MIN_OF(left, of_process), own);
     c->has_host = c->ranks->me == 0 && on_host > 1 && of_host <= of_process;
     memory->number = c->has_host ? c->memory * on_host : c->memory;
   } else {
@@ -83,7 +79,7 @@ static bool sees_folder(struct ranks *ranks) {
   const uint64_t own[] = {is_known, is_known ? info.st_ino : 0,
                           is_known ? (uint64_t)info.st_mtim.tv_sec : 0,
                           is_known ? (uint64_t)info.st_mtim.tv_nsec : 0};
-  uint64_t first[sizeof own / sizeof *own];
+  uint64_t first[COUNT_OF(own)];
   memcpy(first, own, sizeof own);
   ranks_broadcast(ranks, 0, first, sizeof first);
   return is_known && memcmp(first, own, sizeof own) == 0;
@@ -126,7 +122,7 @@ static long mpi_host_count_launched(long *me) {
   static const char *const names[][2] = {{"OMPI_COMM_WORLD_SIZE", "OMPI_COMM_WORLD_RANK"},
                                          {"PMI_SIZE", "PMI_RANK"},
                                          {"SLURM_STEP_NUM_TASKS", "SLURM_PROCID"}};
-  for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+  for (size_t i = 0; i < COUNT_OF(names); i++) {
     const char *size = getenv(names[i][0]), *rank = getenv(names[i][1]);
     if (size != NULL && rank != NULL) {
       *me = strtol(rank, NULL, 10);
@@ -159,7 +155,7 @@ static void kill_launcher(void) {
   char name[16];
   alarm(ABORT_SECONDS);
   await_output();
-  for (size_t i = 0; i < sizeof launchers / sizeof *launchers; i++)
+  for (size_t i = 0; i < COUNT_OF(launchers); i++)
     if (system_process_name(parent, name) &&
         strncmp(name, launchers[i], strlen(launchers[i])) == 0) {
       kill(parent, SIGKILL);

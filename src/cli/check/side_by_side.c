@@ -147,7 +147,7 @@ static struct child_share share_of(const struct side_by_side *s, uint32_t i) {
                                 .memory = s->cluster->memory,
                                 .withholds_trails = must_withhold_trails(s, i)};
   return (struct child_share){.cores = s->cores > left ? s->cores / left : 1,
-                              .memory = s->free_memory / bits_min32(left, s->free_cores),
+                              .memory = s->free_memory / MIN_OF(left, s->free_cores),
                               .withholds_trails = must_withhold_trails(s, i)};
 }
 
@@ -282,7 +282,7 @@ bool side_by_side_next(struct side_by_side *s) {
   if (!has_reply && !run_alone(s))
     return false;
   s->next++;
-  s->started = s->started > s->next ? s->started : s->next;
+  s->started = MAX_OF(s->started, s->next);
   return true;
 }
 

@@ -9,9 +9,9 @@
 #include "report/format/json.h"
 #include "report/format/number.h"
 
+#include "base/ascii.h"
 #include "base/system/sort.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <math.h>
 #include <stdlib.h>
@@ -26,7 +26,7 @@ static bool read_number(const char **text, int64_t *value) {
   errno = 0;
   *value = strtoll(*text, &end, 10);
   const char *digits = **text == '-' ? *text + 1 : *text;
-  const bool is_number = isdigit((unsigned char)*digits) && errno == 0;
+  const bool is_number = ascii_is_digit(*digits) && errno == 0;
   *text = end;
   return is_number && *value >= INT32_MIN && *value <= INT32_MAX;
 }
@@ -93,9 +93,9 @@ static bool is_defined(const struct options *o, const char *name) {
 
 static const char *read_macro(struct sizes *s, const struct options *o, const char *text) {
   size_t length = 0;
-  while (isalnum((unsigned char)text[length]) || text[length] == '_')
+  while (ascii_is_name_part(text[length]))
     length++;
-  if (length == 0 || isdigit((unsigned char)*text) || text[length] != '=')
+  if (length == 0 || ascii_is_digit(*text) || text[length] != '=')
     return "write the name of a macro and its values, as in N=2..6";
   if (s->n_macros == SIZES_MAX_MACROS)
     return "at most 8 macros can be varied";

@@ -127,7 +127,7 @@ static bool is_forbidden(enum option option) {
       OPTION_ALLOW_C, OPTION_FORCE, OPTION_ALL_TRAILS, OPTION_MPI,   OPTION_HELP,
       OPTION_QUIET,   OPTION_STATS, OPTION_QUERIES,    OPTION_COLOR, OPTION_DIAGNOSTICS};
   const char *argument = options_entry(option)->argument;
-  for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+  for (size_t i = 0; i < COUNT_OF(others); i++)
     if (option == others[i])
       return true;
   return option != OPTION_CLAIM_FILE &&
@@ -195,7 +195,7 @@ static struct words complete(struct arena *arena, const struct options *line,
   for (const struct option_given *g = command->given; g < command->given + command->n_given;
        g++) {
     bool applies = !line->value[g->option].given;
-    for (size_t i = 0; i < sizeof own / sizeof *own; i++)
+    for (size_t i = 0; i < COUNT_OF(own); i++)
       applies &= g->option != own[i];
     if (g->option == OPTION_FAIL_VACUOUS) /* these lines do not look for vacuous passes */
       applies &= !(line->value[OPTION_WARN].number & OPTIONS_WARN_NO_VACUITY);

@@ -154,7 +154,7 @@ static int conform(struct runs *r) {
   enum conform_verdict worst = CONFORM_YES;
   for (uint32_t i = 1; i <= all->n; i++) {
     check_guarded(all, i);
-    worst = all->result[i].verdict > worst ? all->result[i].verdict : worst;
+    worst = MAX_OF(all->result[i].verdict, worst);
   }
   note_omissions(all);
   if (all->n > 1 && !options_to_stdout(r->o, OPTION_JSON))

@@ -38,8 +38,7 @@ static bool has_printed_log(void *matching) {
   struct runs *r = m->check->runs;
   struct line_position at = runs_position(r);
   const bool is_done = log_is_done(m->check, &r->reduced, &at);
-  if (at.count > m->stored_lines)
-    m->stored_lines = at.count;
+  m->stored_lines = MAX_OF(m->stored_lines, at.count);
   return is_done;
 }
 

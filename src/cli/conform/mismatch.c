@@ -7,6 +7,8 @@
  */
 #include "cli/conform/conform.h"
 
+#include "base/ascii.h"
+
 #include <ctype.h>
 #include <fnmatch.h>
 #include <string.h>
@@ -51,8 +53,8 @@ struct explanation {
 /* A hyphen within a name, as in worker-1, is no minus sign. */
 static size_t token_length(const char *line, const char *text) {
   const bool follows_word = text > line && isalnum((unsigned char)text[-1]);
-  size_t n = *text == '-' && isdigit((unsigned char)text[1]) && !follows_word ? 1 : 0;
-  while (isalnum((unsigned char)text[n]) || text[n] == '_' || (unsigned char)text[n] > 127)
+  size_t n = *text == '-' && ascii_is_digit(text[1]) && !follows_word ? 1 : 0;
+  while (ascii_is_name_part(text[n]) || (unsigned char)text[n] > 127)
     n++;
   return n > 0 ? n : 1;
 }
@@ -327,7 +329,7 @@ static void list_unfinished(const struct explanation *e) {
 /* ---- the search ---- */
 
 static void raise_score(struct explanation *e, enum score score) {
-  e->score = score > e->score ? score : e->score;
+  e->score = MAX_OF(score, e->score);
 }
 
 static bool read_line(void *explanation, struct line_cursor *at, const char *text,

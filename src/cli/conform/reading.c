@@ -194,7 +194,7 @@ static size_t stamp_length(const char *line) {
   for (size_t before = SIZE_MAX; before != n;) {
     before = n;
     n += strspn(line + n, TIMESTAMP_BYTES);
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+    for (size_t i = 0; i < COUNT_OF(words); i++)
       n += strncmp(line + n, words[i], strlen(words[i])) == 0 ? strlen(words[i]) : 0;
   }
   size_t n_digits = 0;
@@ -249,7 +249,7 @@ static bool take_line(void *reading, const struct input_line *input) {
   const size_t length = strlen(line.text == plain ? input->text : line.text);
   const char *text = lines_select(lines, line.text, strlen(line.text));
   if (text != NULL) {
-    c->longest = length > c->longest ? length : c->longest;
+    c->longest = MAX_OF(length, c->longest);
     c->only_needs_ignored |= lines->latest.needs_ignored;
     return keep_line(r, input, text, key_of(r, line, plain));
   }

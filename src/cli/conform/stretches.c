@@ -82,8 +82,7 @@ static void renumber(const struct sweeping *s) {
  * the state belongs to the next stretch, renumbers it for that and returns true. */
 static bool visit_state(struct sweeping *s) {
   const int32_t count = runs_position(s->check->runs).count;
-  if (count > s->highest_count)
-    s->highest_count = count;
+  s->highest_count = MAX_OF(s->highest_count, count);
   s->n_states++;
   if (s->current->n_states_at_cut == 0 && is_large(s))
     s->current->n_states_at_cut = s->n_states;

@@ -274,7 +274,7 @@ static void add_trail_lenses(struct query *q, const json_t *violation) {
   if (!json_is_true(rpc_get(q->workspace->client, "initializationOptions.showsTrails")) ||
       !json_equal(rpc_get(violation, "uri"), q->document->uri))
     return;
-  for (size_t i = 0; i < sizeof lens / sizeof *lens; i++)
+  for (size_t i = 0; i < COUNT_OF(lens); i++)
     add_lens(q, json_incref(rpc_get(violation, "range")), json_string(lens[i][0]), lens[i][1],
              json_pack("[OO]", q->root->uri, rpc_get(violation, "trail")));
 }
@@ -465,7 +465,7 @@ static void finish(struct checks *c) {
                               c->uri, "trail", rpc_get(c->report, "trail")));
   rpc_close(&c->from);
   json_t *const value[] = {c->id, c->uri, c->token, c->report};
-  for (size_t i = 0; i < sizeof value / sizeof(json_t *); i++)
+  for (size_t i = 0; i < COUNT_OF(value); i++)
     json_decref(value[i]);
   *c = (struct checks){.workspace = w};
 }

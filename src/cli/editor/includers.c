@@ -82,7 +82,7 @@ static bool try_file(const struct hunt *h, const char *path) {
 static bool may_be_promela(const char *name) {
   static const char *const known[] = {".pml", ".pm", ".pr", ".prom", ".promela", ".h", ".inc"};
   const char *extension = strrchr(name, '.');
-  for (size_t i = 0; extension != NULL && i < sizeof known / sizeof *known; i++)
+  for (size_t i = 0; extension != NULL && i < COUNT_OF(known); i++)
     if (strcmp(extension, known[i]) == 0)
       return true;
   return false;

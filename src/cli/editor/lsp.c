@@ -59,7 +59,7 @@ static void answer_query(struct server *s, const char *method, const json_t *id,
                          const json_t *params) {
   struct workspace *w = &s->workspace;
   struct document *d = workspace_find(w, rpc_string(params, "textDocument.uri", NULL));
-  for (size_t i = 0; i < sizeof queries / sizeof *queries; i++) {
+  for (size_t i = 0; i < COUNT_OF(queries); i++) {
     if (strcmp(method, queries[i].method) != 0)
       continue;
     if (d == NULL)

@@ -3,6 +3,7 @@
 
 #include "cli/editor/places.h"
 
+#include "base/ascii.h"
 #include "base/system/sort.h"
 
 #include <ctype.h>
@@ -150,10 +151,6 @@ void navigation_outline(struct query *q) {
 
 /* ---- completion ---- */
 
-static bool is_word(char c) {
-  return isalnum((unsigned char)c) || c == '_';
-}
-
 /* The symbol of the name that ends before this offset, an index aside; or NULL. */
 static const struct symbol *receiver_before(const struct query *q, uint32_t at) {
   const char *text = q->cursor.source->text;
@@ -164,7 +161,9 @@ static const struct symbol *receiver_before(const struct query *q, uint32_t at) 
     if (text[at - 1] == '[')
       depth--;
   }
-  return at > 0 && is_word(text[at - 1]) && query_uses_at(q, at, &use) > 0 ? use->symbol : NULL;
+  return at > 0 && ascii_is_name_part(text[at - 1]) && query_uses_at(q, at, &use) > 0
+             ? use->symbol
+             : NULL;
 }
 
 /* What may be written at the cursor. */
@@ -178,7 +177,7 @@ static struct context context_of(const struct query *q) {
   const char *text = q->cursor.source->text;
   struct context c = {0};
   uint32_t at = q->cursor.begin;
-  while (at > 0 && is_word(text[at - 1]))
+  while (at > 0 && ascii_is_name_part(text[at - 1]))
     at--;
   if (at > 0 && strchr(".@:", text[at - 1]) != NULL) {
     const struct symbol *receiver = receiver_before(q, at - 1);

@@ -14,7 +14,7 @@
 /* What follows the scheme and the host, or NULL. */
 static const char *local_part(const char *uri) {
   static const char *const prefix[] = {"file://localhost/", "file:///"};
-  for (size_t i = 0; i < sizeof prefix / sizeof *prefix; i++)
+  for (size_t i = 0; i < COUNT_OF(prefix); i++)
     if (strncasecmp(uri, prefix[i], strlen(prefix[i])) == 0)
       return uri + strlen(prefix[i]) - 1;
   return strncasecmp(uri, "file:/", 6) == 0 && uri[6] != '/' ? uri + 5 : NULL;

@@ -1,6 +1,7 @@
 /* rpc.c - reads and writes framed JSON messages. See rpc.h. */
 #include "cli/editor/rpc.h"
 
+#include "base/bits.h"
 #include "base/utf8.h"
 
 #include <errno.h>
@@ -56,7 +57,7 @@ bool rpc_fill(struct rpc *w) {
     w->capacity = 2 * (kept + CHUNK);
   }
   const ssize_t n = read(w->in, w->buffer + kept, w->capacity - kept);
-  w->end += n > 0 ? (size_t)n : 0;
+  w->end += (size_t)MAX_OF(n, 0);
   return n > 0 || (n < 0 && (errno == EINTR || errno == EAGAIN));
 }
 
@@ -81,7 +82,7 @@ static size_t body_length(const char *header, const char *end) {
 
 /* Drops the rest of a bad message, as far as it has arrived. */
 static void discard(struct rpc *w) {
-  const size_t n = w->to_skip < w->end - w->begin ? w->to_skip : w->end - w->begin;
+  const size_t n = MIN_OF(w->to_skip, w->end - w->begin);
   w->begin += n;
   w->to_skip -= n;
   if (!w->is_lost)
@@ -129,8 +130,7 @@ enum rpc_result rpc_take(struct rpc *w, json_t **message) {
   discard(w);
   const char *header = w->buffer + w->begin;
   const size_t available = w->end - w->begin;
-  const char *gap =
-      memmem(header, available < MAX_HEADER ? available : MAX_HEADER, "\r\n\r\n", 4);
+  const char *gap = memmem(header, MIN_OF(available, MAX_HEADER), "\r\n\r\n", 4);
   if (w->is_lost || (gap == NULL && available < MAX_HEADER))
     return RPC_INCOMPLETE;
   const size_t head = gap == NULL ? MAX_HEADER : (size_t)(gap - header) + 4;
@@ -156,8 +156,8 @@ static void write_all(int to, const char *at, size_t bytes) {
     const ssize_t n = write(to, at, bytes);
     if (n < 0 && errno != EINTR && errno != EAGAIN)
       return;
-    at += n > 0 ? n : 0;
-    bytes -= n > 0 ? (size_t)n : 0;
+    at += MAX_OF(n, 0);
+    bytes -= (size_t)MAX_OF(n, 0);
   }
 }
 

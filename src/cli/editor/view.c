@@ -4,10 +4,10 @@
 #include "cli/editor/places.h"
 #include "cli/editor/rpc.h"
 
+#include "base/ascii.h"
 #include "report/trail/waiters.h"
 #include "ts/describe/value.h"
 
-#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -381,7 +381,7 @@ json_t *view_variables(struct debug_view *v, json_int_t reference) {
 
 static size_t word_length(const char *at) {
   size_t n = 0;
-  while (isalnum((unsigned char)at[n]) || at[n] == '_')
+  while (ascii_is_name_part(at[n]))
     n++;
   return n;
 }

@@ -92,7 +92,7 @@ static void set_text(struct workspace *w, struct document *changed, json_t *text
 static void free_document(struct document *d) {
   json_t *const value[] = {d->uri,         d->text,     d->version,   d->includes,
                            d->diagnostics, d->findings, d->violations};
-  for (size_t i = 0; i < sizeof value / sizeof(json_t *); i++)
+  for (size_t i = 0; i < COUNT_OF(value); i++)
     json_decref(value[i]);
   free(d->path);
   free(d);

@@ -41,7 +41,7 @@ static uint8_t threshold_of(const struct fence_search *s, const struct fence_tri
       best = t->rating[i];
   if (best < REORDERING_OVERTAKES)
     return 0;
-  return best < REORDERING_MISSED ? best : REORDERING_MISSED;
+  return MIN_OF(best, REORDERING_MISSED);
 }
 
 static bool is_remedy(const struct fence_search *s, const struct fence_trial *t,
@@ -199,7 +199,7 @@ static const struct fence_trial *shrink(struct fence_search *s,
 static struct doubtful list_doubtful(struct fence_search *s, bool are_written) {
   struct doubtful d = {ARENA_ARRAY(s->arena, count_places(s) + 1, uint32_t), 0};
   static const enum ts_place_kind kinds[] = {TS_WRITTEN_FENCE, TS_AFTER_LOAD, TS_AFTER_STORE};
-  for (uint32_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
+  for (uint32_t k = 0; k < COUNT_OF(kinds); k++)
     for (uint32_t i = 0; i < count_places(s); i++)
       if (s->result->set[i] && s->weak->places.at[i].kind == kinds[k] &&
           (are_written ? kinds[k] == TS_WRITTEN_FENCE : may_add(s, i))) {

@@ -213,7 +213,7 @@ static void reply_with_result(const struct fence_search *s) {
   fputs(sentence_of(s), s->reply[CHILD_SENTENCE]);
   fputs(summary_of(s), s->reply[CHILD_REMARKS]);
   fputs(added_names(s), s->reply[CHILD_PROPERTIES]);
-  for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
+  for (size_t i = 0; i < COUNT_OF(kept); i++)
     fputs(s->result->child->text[kept[i]], s->reply[kept[i]]);
 }
 

@@ -67,7 +67,7 @@ static const struct options *options_for(struct fence_search *s, const bool *set
   struct option_value *time = &o->value[OPTION_TIME];
   if (time->seconds > 0) {
     time->seconds -= clock_now() - s->began;
-    time->seconds = time->seconds > MOMENT ? time->seconds : MOMENT;
+    time->seconds = MAX_OF(time->seconds, MOMENT);
   }
   /* A child copies its options, but not this list, before it frees s->arena. */
   options_give_sources(o, s->loaded.arena, *arena_sources(s->loaded.arena));

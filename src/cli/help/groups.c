@@ -1,6 +1,8 @@
 /* groups.c - the groups of the options of `cairn check`. See groups.h. */
 #include "cli/help/groups.h"
 
+#include "base/bits.h"
+
 #include <string.h>
 
 /* The first group has the options that are not RARE, and the one without names those that no
@@ -23,7 +25,7 @@ static const struct {
     {"Petri nets", " queries shortcuts token-bits underlying-net "},
     {"Search methods", NULL},
     {"Testing Cairn itself", " plan-after move-after check no-audit self-check "}};
-enum { GROUPS = sizeof groups / sizeof *groups };
+enum { GROUPS = COUNT_OF(groups) };
 
 const char *groups_title(uint32_t group) {
   return group < GROUPS ? groups[group].title : NULL;

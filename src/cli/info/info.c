@@ -390,9 +390,8 @@ static uint32_t variable_bytes(const struct ts_shape *shape, const struct ts_var
 static int longest_name(const struct ts_shape *shape) {
   size_t longest = 4;
   for (uint32_t i = 0; i < shape->n_variables; i++)
-    if (strlen(shape->variable[i].name) > longest)
-      longest = strlen(shape->variable[i].name);
-  return longest < 40 ? (int)longest : 40;
+    longest = MAX_OF(longest, strlen(shape->variable[i].name));
+  return (int)MIN_OF(longest, 40);
 }
 
 static void print_variables(const struct ts_shape *shape) {

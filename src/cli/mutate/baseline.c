@@ -212,7 +212,7 @@ static void pair(struct campaign *c, struct baseline_entry *own, struct closenes
 static void pair_all(struct campaign *c, struct baseline_entry *own) {
   static const uint32_t closest_first[] = {ENTRY_OWN_LINE | ENTRY_BESIDE, ENTRY_OWN_LINE, 0};
   for (uint32_t pass = 0; pass < 2; pass++)
-    for (size_t i = 0; i < sizeof closest_first / sizeof *closest_first; i++) {
+    for (size_t i = 0; i < COUNT_OF(closest_first); i++) {
       pair(c, own,
            (struct closeness){.context = closest_first[i], .file = pass == 0, .result = true});
       pair(c, own, (struct closeness){.context = closest_first[i], .file = pass == 0});

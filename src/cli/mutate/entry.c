@@ -1,7 +1,8 @@
 /* entry.c - describes a change so that harmless edits leave it the same. See entry.h. */
 #include "cli/mutate/entry.h"
 
-#include <ctype.h>
+#include "base/ascii.h"
+
 #include <string.h>
 #include <xxhash.h>
 
@@ -39,7 +40,7 @@ uint32_t entry_context(struct arena *arena, const struct source *s, uint32_t lin
 
 static size_t word_length(const char *at) {
   size_t n = 0;
-  while (isalnum((unsigned char)at[n]) || at[n] == '_')
+  while (ascii_is_name_part(at[n]))
     n++;
   return n;
 }

@@ -2,7 +2,8 @@
  * macros. See idle_code.h. */
 #include "cli/mutate/idle_code.h"
 
-#include <ctype.h>
+#include "base/ascii.h"
+
 #include <string.h>
 
 enum {
@@ -25,10 +26,6 @@ struct idle_code {
   struct token *at;
   uint32_t n, capacity;
 };
-
-static bool is_letter(char c) {
-  return isalnum((unsigned char)c) || c == '_';
-}
 
 static bool is(const struct token *t, const char *text) {
   return strcmp(t->text, text) == 0;
@@ -107,9 +104,9 @@ static void add_token(struct reader *r, const char *text, uint32_t offset) {
 }
 
 static const char *token_end(const char *at) {
-  if (!is_letter(*at))
+  if (!ascii_is_name_part(*at))
     return strncmp(at, "->", 2) == 0 ? at + 2 : comments_code_end(at);
-  while (is_letter(*at))
+  while (ascii_is_name_part(*at))
     at++;
   return at;
 }
@@ -117,7 +114,7 @@ static const char *token_end(const char *at) {
 /* Returns what follows the token or blank. */
 static const char *read_token(struct reader *r, const char *at) {
   const char *end = token_end(at);
-  if (!isspace((unsigned char)*at) && *at != '\\')
+  if (!ascii_is_space(*at) && *at != '\\')
     add_token(r,
               strncmp(at, "->", 2) == 0
                   ? ";"
@@ -135,7 +132,7 @@ static const char *read_directive(const struct reader *r, const char *at) {
   if (strncmp(at, "define", strlen("define")) != 0)
     return end;
   const char *name = token_end(at) + strspn(token_end(at), " \t");
-  if (!is_letter(*name))
+  if (!ascii_is_name_part(*name))
     return end;
   struct reader body = *r;
   at = token_end(name);
@@ -175,7 +172,7 @@ static const struct token *match(const struct idle_code *all, const struct token
                                  const char *code, unsigned marks) {
   for (; t < all->at + all->n - 1; t++) {
     if (t->is_filler) {
-      if (is_letter(*t->text) && t[1].close != 0 && t[1].line == t->line)
+      if (ascii_is_name_part(*t->text) && t[1].close != 0 && t[1].line == t->line)
         t = &all->at[t[1].close];
       continue;
     }
@@ -194,14 +191,16 @@ static bool begins_statement(const struct token *t) {
     return false;
   if (is_among(before, t->inside != 0 ? ";:{}(," : ";:{}"))
     return true;
-  return before->line < t->line && (is_letter(*before->text) || is_among(before, ")]") ||
-                                    (is_among(before, "+-") && is(before - 1, before->text)));
+  return before->line < t->line &&
+         (ascii_is_name_part(*before->text) || is_among(before, ")]") ||
+          (is_among(before, "+-") && is(before - 1, before->text)));
 }
 
 static bool ends_statement(const struct token *t) {
   const struct token *after = t + 1;
-  return is_among(after, after->inside != 0 ? ";:{})," : ";:{}") || is_letter(*after->text) ||
-         is(t, "}") || (after->line > t->line && is_among(after, "(!"));
+  return is_among(after, after->inside != 0 ? ";:{})," : ";:{}") ||
+         ascii_is_name_part(*after->text) || is(t, "}") ||
+         (after->line > t->line && is_among(after, "(!"));
 }
 
 /* True if the tokens are all that such a change quotes, and no part of something longer. */

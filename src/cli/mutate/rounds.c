@@ -178,7 +178,7 @@ static void analyse(const struct campaign *c, struct mutant *m) {
     if (change == NULL)
       continue;
     const enum mutation_impact impact = mutation_impact(&p->mutations, change, p->loaded.model);
-    m->impact = impact < m->impact ? impact : m->impact;
+    m->impact = MIN_OF(impact, m->impact);
     has_detectors &= change->detector != NULL;
   }
   if (m->impact > MUTATION_RESTRICTS || !has_detectors)
@@ -282,7 +282,7 @@ static bool run_round(struct rounds *r, bool is_for_memory) {
   for (const struct mutant *m = first; m < end; m++)
     n += is_for_memory ? m->lacks_memory : m->lacks_time;
   r->is_for_memory = is_for_memory;
-  r->width = is_for_memory ? 1 : n < r->cores ? n : r->cores;
+  r->width = is_for_memory ? 1 : MIN_OF(n, r->cores);
   for (struct mutant *m = first; m < end; m++) {
     if (!(is_for_memory ? m->lacks_memory : m->lacks_time))
       continue;
@@ -327,8 +327,8 @@ static uint32_t count_cores(const struct campaign *c, uint64_t memory) {
   if (c->o->cluster != NULL)
     return c->o->cluster->ranks->n;
   for (uint32_t i = 0; i < c->suite.n; i++)
-    cores = bits_min(cores, memory / (c->suite.at[i].model.head.resident + 1));
-  return cores < 1 ? 1 : (uint32_t)cores;
+    cores = MIN_OF(cores, memory / (c->suite.at[i].model.head.resident + 1));
+  return (uint32_t)MAX_OF(cores, 1);
 }
 
 bool campaign_run(struct campaign *c) {

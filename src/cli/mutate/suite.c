@@ -231,7 +231,7 @@ static struct children read_lines(struct campaign *c) {
                                            OPTION_INVARIANT, OPTION_PROPERTY};
   const struct options none = no_options(c);
   struct children lines = {0};
-  if (!options_any_given(c->o, properties, sizeof properties / sizeof *properties))
+  if (!options_any_given(c->o, properties, COUNT_OF(properties)))
     test_comments_read(c->loaded.arena, &none, c->loaded.path, &lines);
   return lines;
 }

@@ -86,7 +86,7 @@ static size_t escape_length(const char *text) {
  * or `cat -v` has spelled out; or 0. */
 static size_t colour_length(const char *text) {
   static const char *const starts[] = {"\xC2\x9B", "#033[", "^[["};
-  for (size_t i = 0; i < sizeof starts / sizeof *starts; i++) {
+  for (size_t i = 0; i < COUNT_OF(starts); i++) {
     size_t n = strlen(starts[i]);
     if (strncmp(text, starts[i], n) != 0)
       continue;

@@ -394,7 +394,7 @@ static const char *read_key_syntax(struct key_syntax *k, const char *c, bool is_
   while (*c != '\0' && *c != ')') {
     if (*c != '(') {
       const enum variety own = variety_of(k->pattern->source, c);
-      *most = own > *most ? own : *most;
+      *most = MAX_OF(own, *most);
       c = end_of_item(c) + 1;
       continue;
     }

@@ -73,14 +73,13 @@ static int read_input(const struct sim_events *e, const uint8_t *state) {
 static void prepare(struct sim_events *e, struct loaded *l, struct sim_events_config config) {
   e->endless = arena_alloc(l->arena, ts_notes(e->model->shape)->n_statements + (size_t)1);
   find_input(e, l);
-  const struct drawn_config drawn = {
-      .first_choice =
-          1 + (config.max_choice > 2 * MAX_EVENTS ? config.max_choice : 2 * MAX_EVENTS),
-      .max_steps = config.has_claim   ? SIM_DRAWN_STEPS_WITH_CLAIM
-                   : e->input != NULL ? 1
-                                      : SIM_DRAWN_STEPS,
-      .seed = config.seed,
-      .input = e->input};
+  const struct drawn_config drawn = {.first_choice =
+                                         1 + MAX_OF(config.max_choice, 2 * MAX_EVENTS),
+                                     .max_steps = config.has_claim ? SIM_DRAWN_STEPS_WITH_CLAIM
+                                                  : e->input != NULL ? 1
+                                                                     : SIM_DRAWN_STEPS,
+                                     .seed = config.seed,
+                                     .input = e->input};
   e->model = e->drawn = drawn_open(e->model, drawn, l->budget);
 }
 

@@ -4,6 +4,7 @@
  */
 #include "cli/sim/sim.h"
 
+#include "base/ascii.h"
 #include "ts/before.h"
 
 #include <inttypes.h>
@@ -152,7 +153,7 @@ static enum user_choice prompt(struct sim *s, uint32_t *event) {
     if (strcmp(word, "u") == 0 && s->n > 1)
       return CHOICE_UNDO;
     unsigned long number = strtoul(word, &end, 10);
-    if (*word >= '0' && *word <= '9' && *end == '\0' && number >= 1 && number <= n) {
+    if (ascii_is_digit(*word) && *end == '\0' && number >= 1 && number <= n) {
       *event = (uint32_t)number - 1;
       return CHOICE_EVENT;
     }

@@ -86,8 +86,7 @@ static bool open_system(struct sim *s) {
                                      .seed = s->seed,
                                      .has_claim = sim_has_claim(s->o)};
   for (uint32_t i = 0; i < s->prefix.n_events; i++)
-    if (s->prefix.event[i].choice > config.max_choice)
-      config.max_choice = s->prefix.event[i].choice;
+    config.max_choice = MAX_OF(config.max_choice, s->prefix.event[i].choice);
   if (!sim_events_open(&s->events, &s->loaded, config))
     return loaded_fail(&s->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
   if (!open_product(s))

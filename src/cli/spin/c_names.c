@@ -9,6 +9,7 @@
 
 #include "driver/load/loaded.h"
 
+#include "base/ascii.h"
 #include "base/include.h"
 #include "base/system/sort.h"
 
@@ -55,7 +56,7 @@ static void scan_file(struct scan *scan, const struct source *file) {
       note_include(scan, file->name, &d);
   for (const char *at = file->text; *at != '\0';) {
     int n = 0;
-    while ((unsigned char)at[n] < 128 && (isalnum((unsigned char)at[n]) || at[n] == '_'))
+    while (ascii_is_name_part(at[n]))
       n++;
     if (n > 0 && isalpha((unsigned char)at[*at == '_' ? 1 : 0]))
       spin_add(scan->s, &scan->names, "%.*s", n, at);

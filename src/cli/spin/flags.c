@@ -187,7 +187,7 @@ static bool is_compiled_in(const struct spin_flag *f) {
   static const enum spin_setting settings[] = {
       SPIN_MODEL_OPTION, SPIN_C_MACRO, SPIN_SAFETY, SPIN_NO_CLAIM,  SPIN_BFS,
       SPIN_NO_REDUCE,    SPIN_STORE,   SPIN_CORES,  SPIN_C_UNDEFINE};
-  for (size_t i = 0; i < sizeof settings / sizeof *settings; i++)
+  for (size_t i = 0; i < COUNT_OF(settings); i++)
     if (f->setting == settings[i])
       return true;
   return is_macro(f);

@@ -290,18 +290,14 @@ static bool is_depth_first(const struct round *r) {
                              : has_cycles(r) || spin_has_bit_store(r->s);
 }
 
-static uint64_t at_most(uint64_t value, uint64_t limit) {
-  return value < limit ? value : limit;
-}
-
 static uint64_t first_allowance(const struct round *r) {
   if (spin_has(r->s, SPIN_ANY_DEPTH))
     return 0;
   if (!spin_has(r->s, SPIN_DEPTH))
     return spin_number(r->s, SPIN_MEGABYTES, UINT64_MAX) <= SMALL_MEGABYTES ? 0
                                                                             : DEFAULT_ALLOWANCE;
-  return at_most(MIN_ALLOWANCE + ALLOWANCE_PER_LEVEL * at_most(r->depth, MAX_ALLOWANCE),
-                 MAX_ALLOWANCE);
+  return MIN_OF(MIN_ALLOWANCE + ALLOWANCE_PER_LEVEL * MIN_OF(r->depth, MAX_ALLOWANCE),
+                MAX_ALLOWANCE);
 }
 
 static bool has_full_table(const struct spin_result *result) {
@@ -339,7 +335,7 @@ static struct spin_result retry_unbounded(struct round *r, struct spin_result bo
                                           uint64_t tried) {
   struct spin_log aside;
   r->allowance = RETRY_FACTOR * searched(&bounded)->stats.stored;
-  if (r->allowance < 2 * at_most(first_allowance(r), r->reach) || r->allowance <= tried)
+  if (r->allowance < 2 * MIN_OF(first_allowance(r), r->reach) || r->allowance <= tried)
     return bounded;
   r->reach = UINT64_MAX;
   spin_log_set_aside(r->log, &aside);
@@ -372,7 +368,7 @@ static struct spin_result search_bounded(struct round *r) {
 static struct spin_result search_to_depth(struct round *r) {
   struct spin_log aside;
   r->allowance = first_allowance(r);
-  r->reach = at_most(r->depth, UINT64_MAX - EXTRA_DEPTH) + EXTRA_DEPTH;
+  r->reach = MIN_OF(r->depth, UINT64_MAX - EXTRA_DEPTH) + EXTRA_DEPTH;
   struct spin_result first = search_once(r);
   if (!needs_bound(r, &first))
     return first;
@@ -400,10 +396,10 @@ static struct spin_result search_to_depth(struct round *r) {
 /* The size of the bit table: that of -G or -M, or else 2^bits bits. */
 static uint64_t table_bytes(const struct spin *s, uint64_t bits) {
   if (spin_number(s, SPIN_TABLE_GIGABYTES, 0) > 0)
-    return at_most(spin_number(s, SPIN_TABLE_GIGABYTES, 0), 1 << 20) << 30;
+    return MIN_OF(spin_number(s, SPIN_TABLE_GIGABYTES, 0), 1 << 20) << 30;
   if (spin_number(s, SPIN_TABLE_MEGABYTES, 0) > 0)
-    return at_most(spin_number(s, SPIN_TABLE_MEGABYTES, 0), 1 << 30) << 20;
-  return (uint64_t)1 << (bits < 3 ? 0 : at_most(bits - 3, 50));
+    return MIN_OF(spin_number(s, SPIN_TABLE_MEGABYTES, 0), 1 << 30) << 20;
+  return (uint64_t)1 << (bits < 3 ? 0 : MIN_OF(bits - 3, 50));
 }
 
 /* Different values of -RS, -h and the flags for random orders give different seeds. */
@@ -457,10 +453,10 @@ static struct spin_result search_swarm(struct round *r) {
   struct spin *s = r->s;
   const char *comma = strchr(s->set[SPIN_SWARM], ',');
   const uint64_t given = spin_number(s, SPIN_SWARM, 0), all = given > 0 ? given : SWARM_RUNS;
-  const uint64_t each = comma == NULL ? 1 : at_most(strtoull(comma + 1, NULL, 10), 1000);
+  const uint64_t each = comma == NULL ? 1 : MIN_OF(strtoull(comma + 1, NULL, 10), 1000);
   struct spin_result result;
   for (uint64_t done = 0, i = 0;; i++) {
-    r->runs = at_most(each > 0 ? each : 1, all - done);
+    r->runs = MIN_OF(each > 0 ? each : 1, all - done);
     r->hashes = spin_number(s, SPIN_HASHES, 1);
     r->table_bytes = table_bytes(s, spin_number(s, SPIN_TABLE_BITS, SWARM_TABLE_BITS) + i);
     result = search_round(r);
@@ -479,14 +475,14 @@ static struct spin_result search_swarm(struct round *r) {
 /* Without flags, pan's table has 2^27 bits, of which it sets 3 for each state. */
 struct spin_result spin_search(struct spin *s, const struct spin_search *search,
                                struct spin_log *log) {
-  const uint64_t minutes = at_most(spin_number(s, SPIN_MINUTES, 0), 1000000);
+  const uint64_t minutes = MIN_OF(spin_number(s, SPIN_MINUTES, 0), 1000000);
   const uint64_t depth = spin_number(s, SPIN_DEPTH, 0);
   struct round r = {.s = s,
                     .search = search,
                     .log = log,
                     .deadline = minutes > 0 ? clock_now() + 60.0 * (double)minutes : 0,
                     .seed = seed_of(s),
-                    .runs = at_most(spin_number(s, SPIN_RUNS, 1), 1000),
+                    .runs = MIN_OF(spin_number(s, SPIN_RUNS, 1), 1000),
                     .hashes = spin_number(s, SPIN_HASHES, 3),
                     .table_bytes = table_bytes(s, spin_number(s, SPIN_TABLE_BITS, 27)),
                     .siblings = siblings_of(s),

@@ -93,7 +93,7 @@ static uint64_t values_of(const struct estimate *m, const struct unknown *h,
   for (uint32_t slot = first; slot < first + n; slot++) {
     const uint64_t values = values_count(row == NULL ? bounds_ever(m->u->bounds, slot)
                                                      : bounds_at(m->u->bounds, slot, row));
-    max = values > max ? values : max;
+    max = MAX_OF(values, max);
   }
   return max;
 }
@@ -172,7 +172,7 @@ static void undo_store(struct estimate *m, const struct small_step *s) {
  * not. */
 static void undo_evaluate(struct estimate *m, const struct small_step *s) {
   const struct visibility seen = m->seen[s->temporary];
-  const uint32_t bits = seen.bits < ir_type_bits(s->type) ? seen.bits : ir_type_bits(s->type);
+  const uint32_t bits = MIN_OF(seen.bits, ir_type_bits(s->type));
   uint32_t unknown;
   if (seen.when == NEVER || s->is_opaque)
     return;
@@ -213,7 +213,7 @@ static uint64_t values_of_field(const struct estimate *m, const struct ir_channe
     if ((c != NULL && c != one) || one->capacity == 0 || i >= one->n_fields)
       continue;
     const uint64_t n = values_count(bounds_ever(m->u->bounds, ir_channel_cell(one, 0, i).slot));
-    max = n > max ? n : max;
+    max = MAX_OF(n, max);
   }
   return max;
 }

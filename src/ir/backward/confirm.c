@@ -104,7 +104,7 @@ static void fire_chains(struct walk *w) {
   struct ts_batch batch = {.edge = edge, .rows = w->fired, .stride = ts_stride(w->u->shape)};
   struct ts_event cursor = {w->action, 0};
   const uint64_t max = TS_MAX_BYTES / batch.stride;
-  batch.capacity = max < UNDO_MAX_FIRED ? (uint32_t)max : UNDO_MAX_FIRED;
+  batch.capacity = (uint32_t)MIN_OF(max, UNDO_MAX_FIRED);
   bits_clear(w->others, w->action);
   for (int32_t more = TS_MORE; more == TS_MORE && !undo_is_stopped(w);) {
     batch.n = 0;

@@ -129,7 +129,7 @@ static void undo_evaluate(struct walk *w, uint32_t k, uint32_t unused) {
     if (values_truncate_one(values_truncate_one(value.value, step->type), t->type) == t->value)
       undo_steps(w, k);
   } else {
-    bits = ir_type_bits(t->type) < bits ? ir_type_bits(t->type) : bits;
+    bits = MIN_OF(ir_type_bits(t->type), bits);
     if (!partial_solve(&w->row, step->expr, (uint32_t)t->value, bits, &slot, &only)) {
       undo_enumerate(w, step->expr, undo_evaluate, k, 0);
     } else if (values_contain(bounds_ever(w->u->bounds, slot), only)) {

@@ -143,7 +143,7 @@ static void add_line(struct ts_handler *h, const struct ir_edge *e) {
   if (at.file == NULL || (h->file != NULL && strcmp(h->file, at.file) != 0))
     return;
   h->first_line = h->file == NULL || at.line < h->first_line ? at.line : h->first_line;
-  h->last_line = at.line > h->last_line ? at.line : h->last_line;
+  h->last_line = MAX_OF(at.line, h->last_line);
   h->file = at.file;
 }
 

@@ -43,8 +43,7 @@ static void find_slots(struct listing *l, const struct ir_channel *c, uint32_t s
   out->count = out->first;
   for (uint32_t i = 0; i < c->n_fields; i++) {
     cells[i] = ir_channel_cell(c, 0, i).slot + shift;
-    if (cells[i] < out->first)
-      out->first = cells[i];
+    out->first = MIN_OF(out->first, cells[i]);
   }
   out->cells = cells;
   out->n_slots = 1 + c->n_fields * c->capacity;

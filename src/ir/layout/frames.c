@@ -144,8 +144,7 @@ static uint32_t channel_alignment(struct ir_channel *c) {
   uint32_t max = bytes_of(bits_for((uint64_t)c->capacity + 1));
   c->count_bytes = max;
   for (uint32_t k = 0; k < c->n_fields; k++)
-    if (ir_type_bytes(c->field[k]) > max)
-      max = ir_type_bytes(c->field[k]);
+    max = MAX_OF(max, ir_type_bytes(c->field[k]));
   return max;
 }
 
@@ -331,8 +330,7 @@ static void place_slot(struct frames *f, uint32_t number, bool *seen) {
   struct ir_slot *slot = &m->slot[number];
   uint32_t alignment = 1, first = f->slots.n;
   for (uint32_t i = 0; i < slot->n_instances; i++)
-    if (frame_alignment(f, slot->instance[i].process) > alignment)
-      alignment = frame_alignment(f, slot->instance[i].process);
+    alignment = MAX_OF(alignment, frame_alignment(f, slot->instance[i].process));
   uint64_t base = open_component(f, alignment), end = base + 1;
   slot->offset = (uint32_t)base;
   slot->component = f->component;
@@ -357,7 +355,7 @@ static void place_slot(struct frames *f, uint32_t number, bool *seen) {
     f->owner = instance->owner;
     place_frame(f, p, base, !seen[p->index]);
     seen[p->index] = true;
-    end = f->offset > end ? f->offset : end;
+    end = MAX_OF(f->offset, end);
   }
   f->owner = NULL;
   f->exists_min = 0;

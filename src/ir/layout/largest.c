@@ -91,7 +91,7 @@ static void add_channel(struct ranking *r, const struct ir_channel *c) {
 static const char *describe(struct arena *arena, const struct declaration *d) {
   const struct ts_position at = ir_position(d->span);
   return arena_printf(
-      arena, "%.*s%s%.40s%s takes %llu bytes%s", d->length < 40 ? d->length : 40, d->name,
+      arena, "%.*s%s%.40s%s takes %llu bytes%s", MIN_OF(d->length, 40), d->name,
       d->owner == NULL ? "" : " of ", d->owner == NULL ? "" : d->owner->name,
       at.file == NULL ? ""
                       : arena_printf(arena, " (%s:%u)", source_base_name(at.file), at.line),

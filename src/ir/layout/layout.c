@@ -174,8 +174,7 @@ static void place_channel(struct layout *l, struct ir_channel *c) {
   c->count_bytes = bytes_of_bits(count_bits(c));
   uint32_t largest = c->count_bytes, first = l->slots;
   for (uint32_t f = 0; f < c->n_fields; f++)
-    if (ir_type_bytes(c->field[f]) > largest)
-      largest = ir_type_bytes(c->field[f]);
+    largest = MAX_OF(largest, ir_type_bytes(c->field[f]));
   open_component(l, largest);
   uint32_t offset = (uint32_t)l->offset;
   c->data_offset = offset;
@@ -222,8 +221,7 @@ static const struct ts_measure *measures(struct layout *l) {
     at[i] = (struct ts_measure){m->measure[i].text, range.low, range.high};
     if (at[i].min > 0) /* a measure that cannot be evaluated is 0 */
       at[i].min = 0;
-    if (at[i].max < 0)
-      at[i].max = 0;
+    at[i].max = MAX_OF(at[i].max, 0);
   }
   return at;
 }

@@ -30,7 +30,7 @@ struct instance_counts {
 };
 
 static uint32_t bounded_add(uint64_t a, uint64_t b) {
-  return a + b > IR_MAX_LIVE ? IR_MAX_LIVE : (uint32_t)(a + b);
+  return (uint32_t)MIN_OF(IR_MAX_LIVE, a + b);
 }
 
 /* Iterates the bounds on instances to a fixed point. They saturate at IR_MAX_LIVE. */
@@ -291,10 +291,8 @@ void ir_assign_slots(struct ir_model *m) {
   else if (l.total > m->n_active)
     m->max_slots = l.total;
   m->n_slots = m->wanted_slots > 0 ? m->wanted_slots : initial_slot_count(m);
-  if (m->n_slots < m->n_active)
-    m->n_slots = m->n_active;
-  if (m->n_slots > m->max_slots)
-    m->n_slots = m->max_slots;
+  m->n_slots = MAX_OF(m->n_slots, m->n_active);
+  m->n_slots = MIN_OF(m->n_slots, m->max_slots);
   m->slot = ARENA_ARRAY(m->arena, m->n_slots, struct ir_slot);
   for (uint32_t i = 0; i < m->n_slots; i++)
     m->slot[i].instance = ARENA_ARRAY(m->arena, n, struct ir_instance);

@@ -59,7 +59,7 @@ static uint32_t longest(const struct control_graph *c, const struct ir_edge *con
       best[from] = IR_MAX_LIVE;
     uint64_t sum = (uint64_t)here + best[to];
     if (from != to && sum > best[from])
-      best[from] = sum > IR_MAX_LIVE ? IR_MAX_LIVE : (uint32_t)sum;
+      best[from] = (uint32_t)MIN_OF(IR_MAX_LIVE, sum);
   }
   return best[c->scc[c->process->initial]];
 }

@@ -290,8 +290,7 @@ static void note_run(struct walk *w, struct node *n, const struct ir_effect *e) 
   run->may_be[e->process->index] = true;
   note_arguments(w, n, e);
   n->runs++;
-  if (n->runs > w->out->max_runs)
-    w->out->max_runs = n->runs;
+  w->out->max_runs = MAX_OF(w->out->max_runs, n->runs);
 }
 
 /* ---- edges ---- */

@@ -22,8 +22,7 @@ struct channel_kinds kinds_find(const struct ir_model *m) {
   for (uint32_t i = 0; i < m->n_channels; i++) {
     const struct ir_channel *c = m->channel[i];
     uint32_t k = 0;
-    if (c->n_fields > kinds.max_fields)
-      kinds.max_fields = c->n_fields;
+    kinds.max_fields = MAX_OF(kinds.max_fields, c->n_fields);
     if (c->capacity > 0 && c->owner && !c->owner->n_instances) /* its cells have no layout */
       continue;
     while (k < kinds.n && !same_layout(kinds.at[k], c))
@@ -92,8 +91,8 @@ struct ir_range kinds_offered(const struct channel_kinds *kinds, const struct ir
     struct ir_range r = {0, 0};
     if (i < one->n_fields)
       r = ir_type_range(one->field[i]);
-    all.low = r.low < all.low ? r.low : all.low;
-    all.high = r.high > all.high ? r.high : all.high;
+    all.low = MIN_OF(r.low, all.low);
+    all.high = MAX_OF(r.high, all.high);
   }
   return all;
 }

@@ -199,8 +199,8 @@ static uint32_t height(const struct ir_expr *x, bool as_truth, bool *is_simple) 
     const uint32_t a = height(x->a, ir_operator_is(x->kind, IR_LAZY), is_simple);
     const uint32_t b = height(x->b, ir_operator_is(x->kind, IR_CONNECTIVE), is_simple);
     const uint32_t c = height(ir_third(x), false, is_simple);
-    h = a > b ? a : b;
-    h = 1 + (h > c ? h : c);
+    h = MAX_OF(a, b);
+    h = 1 + MAX_OF(h, c);
     *is_simple &= !ir_node_may_fail(x);
   }
   if (r.low == r.high)
@@ -261,8 +261,8 @@ static void interleaved(struct ir_faults *f, const struct ir_actions *actions) {
   uint32_t most = 0;
   for (uint32_t i = 0; i < f->model->n_processes; i++) {
     const struct ir_process *p = f->model->process[i];
-    most = p->n_locations > most ? p->n_locations : most;
-    most = p->n_edges > most ? p->n_edges : most;
+    most = MAX_OF(p->n_locations, most);
+    most = MAX_OF(p->n_edges, most);
   }
   uint32_t *lists = ARENA_ARRAY(f->model->arena, 2 * (size_t)most, uint32_t);
   for (uint32_t i = 0, n; i < actions->n; i += n) {

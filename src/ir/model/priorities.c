@@ -17,8 +17,8 @@ static struct ir_range assigned(const struct ir_effect *e) {
 /* ---- bounds ---- */
 
 static void widen(struct ir_range *range, struct ir_range r) {
-  range->low = r.low < range->low ? r.low : range->low;
-  range->high = r.high > range->high ? r.high : range->high;
+  range->low = MIN_OF(r.low, range->low);
+  range->high = MAX_OF(r.high, range->high);
 }
 
 /* True if an effect of process p may give a priority to an instance of q. */

@@ -43,8 +43,8 @@ static struct wide wide_of_four(int64_t a, int64_t b, int64_t c, int64_t d) {
   struct wide w = {a, a};
   const int64_t at[3] = {b, c, d};
   for (int i = 0; i < 3; i++) {
-    w.low = at[i] < w.low ? at[i] : w.low;
-    w.high = at[i] > w.high ? at[i] : w.high;
+    w.low = MIN_OF(at[i], w.low);
+    w.high = MAX_OF(at[i], w.high);
   }
   return w;
 }
@@ -52,7 +52,7 @@ static struct wide wide_of_four(int64_t a, int64_t b, int64_t c, int64_t d) {
 static int64_t magnitude(struct ir_range r) {
   int64_t low = r.low < 0 ? -(int64_t)r.low : r.low;
   int64_t high = r.high < 0 ? -(int64_t)r.high : r.high;
-  return low > high ? low : high;
+  return MAX_OF(low, high);
 }
 
 /* If the divisor may be zero, the quotient is bounded only by the dividend's magnitude. */
@@ -66,17 +66,15 @@ static struct wide divide(struct ir_range a, struct ir_range b) {
 /* The remainder has the sign of the dividend and is smaller than the divisor. */
 static struct wide remainder_of(struct ir_range a, struct ir_range b) {
   int64_t max = magnitude(b) - 1;
-  if (max < 0)
-    max = 0;
-  if (magnitude(a) < max)
-    max = magnitude(a);
+  max = MAX_OF(max, 0);
+  max = MIN_OF(max, magnitude(a));
   return (struct wide){a.low < 0 ? -max : 0, a.high > 0 ? max : 0};
 }
 
 /* Shift counts outside 0 to 31 are model errors and give no value, so they are left out. */
 static struct wide shift(enum ir_expr_kind kind, struct ir_range a, struct ir_range b) {
-  int32_t low = b.low < 0 ? 0 : b.low > 31 ? 31 : b.low;
-  int32_t high = b.high < 0 ? 0 : b.high > 31 ? 31 : b.high;
+  int32_t low = b.low < 0 ? 0 : MIN_OF(b.low, 31);
+  int32_t high = b.high < 0 ? 0 : MIN_OF(b.high, 31);
   int64_t l = INT64_C(1) << low, h = INT64_C(1) << high;
   if (kind == IR_SHL)
     return wide_of_four(a.low * l, a.low * h, a.high * l, a.high * h);
@@ -100,7 +98,7 @@ static struct wide bitwise(enum ir_expr_kind kind, struct ir_range a, struct ir_
   if (a.low == a.high && b.low == b.high)
     return at_corners(kind, a, b);
   if (kind == IR_BAND && (a.low >= 0 || b.low >= 0)) {
-    int64_t max = a.low < 0 ? b.high : b.low < 0 ? a.high : a.high < b.high ? a.high : b.high;
+    int64_t max = a.low < 0 ? b.high : b.low < 0 ? a.high : MIN_OF(a.high, b.high);
     return (struct wide){0, max};
   }
   if (a.low < 0 || b.low < 0)
@@ -174,7 +172,7 @@ static struct wide table_range(const struct ir_variable *v) {
 static struct wide checked_index(const struct ir_expr *e, struct ir_range r) {
   if (r.low >= e->value || r.high < 0)
     return (struct wide){0, e->value - 1}; /* the check always fails */
-  return (struct wide){r.low < 0 ? 0 : r.low, r.high >= e->value ? e->value - 1 : r.high};
+  return (struct wide){MAX_OF(r.low, 0), r.high >= e->value ? e->value - 1 : r.high};
 }
 
 /* The bounds of an expression before its outermost operator wraps to 32 bits. A restored
@@ -192,8 +190,7 @@ static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
     r = ir_type_range(e->variable->type);
     return (struct wide){r.low, r.high};
   case IR_COUNT:
-    return (struct wide){0,
-                         e->channel->capacity > INT32_MAX ? INT32_MAX : e->channel->capacity};
+    return (struct wide){0, MIN_OF(e->channel->capacity, INT32_MAX)};
   case IR_CHECKED:
     return checked_index(e, range_at(e->a, depth + 1));
   case IR_EXCLUSIVE:

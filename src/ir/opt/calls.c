@@ -222,8 +222,7 @@ static bool may_reach_limit(const struct ir_model *m) {
   for (uint32_t i = 0; i < m->n_slots; i++) {
     uint32_t most = 0;
     for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
-      if (m->slot[i].instance[k].process->n_own_channels > most)
-        most = m->slot[i].instance[k].process->n_own_channels;
+      most = MAX_OF(most, m->slot[i].instance[k].process->n_own_channels);
     channels += most;
   }
   return m->max_slots >= IR_MAX_LIVE || m->n_slots < m->max_slots || m->slots_limit != NULL ||

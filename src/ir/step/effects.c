@@ -155,7 +155,7 @@ static void print(struct interpreter *in, const struct ir_effect *effect) {
   for (uint32_t i = 0; i < effect->n_arguments; i++) {
     int32_t value = step_value(in, effect->argument[i]);
     if (in->has_failed && in->log != NULL) {
-      unknown |= 1u << (i < 31 ? i : 31);
+      unknown |= 1u << MIN_OF(i, 31);
       in->log->broken = in->log->broken == TS_NONE ? in->fault : in->log->broken;
       in->has_failed = false;
       value = 0;

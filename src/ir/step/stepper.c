@@ -172,14 +172,14 @@ static uint32_t level_of_enabled(const struct ir_expr *x) {
     return 0;
   const uint32_t a = level_of_enabled(x->a), b = level_of_enabled(x->b),
                  c = level_of_enabled(ir_third(x));
-  const uint32_t deepest = a > b && a > c ? a : b > c ? b : c;
+  const uint32_t deepest = a > b && a > c ? a : MAX_OF(b, c);
   return deepest + (deepest > 0 || x->kind == IR_ENABLED ? 1 : 0);
 }
 
 static void note_level(void *context, struct ir_expr *x) {
   uint32_t *deepest = context;
   const uint32_t level = level_of_enabled(x);
-  *deepest = level > *deepest ? level : *deepest;
+  *deepest = MAX_OF(level, *deepest);
 }
 
 static bool nests_too_deeply(const struct ir_model *m) {
@@ -192,9 +192,9 @@ static bool nests_too_deeply(const struct ir_model *m) {
 static const char *find_obstacle(const struct ir_model *m) {
   uint32_t values = 0;
   for (uint32_t i = 0; i < m->n_channels; i++)
-    values = m->channel[i]->n_fields > values ? m->channel[i]->n_fields : values;
+    values = MAX_OF(m->channel[i]->n_fields, values);
   for (uint32_t i = 0; i < m->n_processes; i++)
-    values = m->process[i]->n_parameters > values ? m->process[i]->n_parameters : values;
+    values = MAX_OF(m->process[i]->n_parameters, values);
   return m->embedded != NULL        ? "it has C code"
          : values > STEP_MAX_VALUES ? "a message or a proctype has more than 512 values"
          : nests_too_deeply(m)      ? "its calls of enabled() may nest too deeply"

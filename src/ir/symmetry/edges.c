@@ -16,7 +16,7 @@ uint32_t machine_channels(struct machine *m, const struct ir_edge *e, uint32_t *
   const int32_t last = (int32_t)m->network->n_channels;
   if (range.high >= 1 && range.low <= last) {
     *first = range.low < 1 ? 0 : (uint32_t)range.low - 1;
-    *end = (uint32_t)(range.high < last ? range.high : last);
+    *end = (uint32_t)MIN_OF(range.high, last);
   }
   return number;
 }
@@ -124,7 +124,7 @@ static uint32_t has_space(struct terms *t, const struct channel *c, uint32_t ass
                                     term_compare(t, IR_EQ, space, TERM_FALSE));
   const uint32_t test[] = {term_compare(t, IR_LT, count, capacity),
                            term_compare(t, IR_EQ, count, TERM_FALSE), term_not(t, is_full)};
-  for (size_t i = 0; i < sizeof test / sizeof *test; i++)
+  for (size_t i = 0; i < COUNT_OF(test); i++)
     if (term_and(t, assumed, term_not(t, test[i])) == TERM_FALSE)
       return TERM_TRUE;
   return test[0];

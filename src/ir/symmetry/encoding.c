@@ -42,7 +42,7 @@ static uint32_t *nothing(struct arena *arena, uint32_t n) {
 static uint64_t removal_rank(const struct network *n, uint32_t process) {
   if (n->joined == TS_NONE || process < n->first_removable)
     return 0;
-  return 1 + (process < n->joined ? process : n->joined);
+  return 1 + MIN_OF(process, n->joined);
 }
 
 void encoding_open(struct encoding *e, struct machine *m, bool is_partial) {

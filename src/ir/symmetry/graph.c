@@ -66,7 +66,7 @@ void graph_close(struct coloured_graph *g) {
   for (g->size = 16; g->size < 2 * g->n;)
     g->size *= 2;
   for (uint32_t v = 0; v < g->n; v++)
-    most = g->vertex.at[v].n > most ? g->vertex.at[v].n : most;
+    most = MAX_OF(g->vertex.at[v].n, most);
   g->sum = ARENA_ARRAY(arena, g->n, uint64_t);
   g->left = ARENA_ARRAY(arena, g->n, uint64_t);
   g->right = ARENA_ARRAY(arena, g->n, uint64_t);

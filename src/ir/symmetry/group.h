@@ -54,7 +54,7 @@ static inline uint32_t group_root(uint32_t *parent, uint32_t i) {
 static inline void group_unite(uint32_t *parent, uint32_t a, uint32_t b) {
   a = group_root(parent, a);
   b = group_root(parent, b);
-  parent[a > b ? a : b] = a > b ? b : a;
+  parent[MAX_OF(a, b)] = MIN_OF(b, a);
 }
 
 #endif

@@ -101,7 +101,7 @@ static void add_class_roles(struct keys *k, const struct ts_class *c, uint32_t f
       most = count;
       usual = root[i];
     }
-    least = root[i] < least ? root[i] : least;
+    least = MIN_OF(root[i], least);
   }
   for (uint32_t i = 0; i < c->n && most < c->n; i++)
     if (c->is_ring ? root[i] == least : root[i] != usual)
@@ -144,7 +144,7 @@ static uint32_t orbit_of(struct keys *k, uint32_t vertex) {
   uint32_t least = TS_NONE;
   for (uint32_t m = 0; m < k->out->n_members; m++) {
     const uint32_t root = group_root(k->parent, k->fact[vertex] * k->out->n_members + m);
-    least = root < least ? root : least;
+    least = MIN_OF(root, least);
   }
   return least;
 }

@@ -273,8 +273,8 @@ uint32_t term_switch(struct terms *t, uint32_t mark) {
       t->stack.n = mark;
       return value;
     }
-    range.low = own.low < range.low ? own.low : range.low;
-    range.high = own.high > range.high ? own.high : range.high;
+    range.low = MIN_OF(own.low, range.low);
+    range.high = MAX_OF(own.high, range.high);
   }
   if (t->stack.n == mark)
     return TERM_FALSE;

@@ -110,8 +110,7 @@ static struct index check_index(struct machine *m, uint32_t term, int32_t low, i
   term = term == m->index.key ? m->index.term : term;
   const struct ir_range range = term_at(m->terms, term).range;
   fail(m, FAULT_ERROR, machine_outside(m, term, low, high));
-  return (struct index){term, range.low > low ? range.low : low,
-                        range.high < high ? range.high : high};
+  return (struct index){term, MAX_OF(range.low, low), MIN_OF(range.high, high)};
 }
 
 static struct index element_index(struct machine *m, const struct ir_expr *e) {

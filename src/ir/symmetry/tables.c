@@ -64,7 +64,7 @@ static void add_move(struct table *t, struct ts_move move, uint32_t from, uint32
     return;
   move.from = group_place(t->network, from);
   move.to = shape->slot[to].offset;
-  t->changed |= UINT64_C(1) << (component < 63 ? component : 63);
+  t->changed |= UINT64_C(1) << MIN_OF(component, 63);
   if (is_plain)
     *ARENA_PUSH(t->arena, &t->copy) =
         (struct ts_copy){move.from.offset, move.to, move.from.bytes};

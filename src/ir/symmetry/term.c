@@ -120,8 +120,8 @@ uint32_t term_table(struct terms *t, uint32_t cell, uint32_t mark) {
   struct ir_range range = {INT32_MAX, INT32_MIN};
   for (uint32_t i = mark; i < t->stack.n; i++) {
     const int32_t value = (int32_t)t->stack.at[i];
-    range.low = value < range.low ? value : range.low;
-    range.high = value > range.high ? value : range.high;
+    range.low = MIN_OF(value, range.low);
+    range.high = MAX_OF(value, range.high);
   }
   if (range.low < range.high)
     return term_make(

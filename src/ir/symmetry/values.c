@@ -52,9 +52,9 @@ static void bound(const struct terms *t, uint32_t condition, int32_t cell, int64
       continue;
     const int64_t limit = other.value, gap = is_negated ? 0 : 1;
     if ((i == 0) != is_negated)
-      range[1] = limit - gap < range[1] ? limit - gap : range[1];
+      range[1] = MIN_OF(limit - gap, range[1]);
     else
-      range[0] = limit + gap > range[0] ? limit + gap : range[0];
+      range[0] = MAX_OF(limit + gap, range[0]);
   }
 }
 

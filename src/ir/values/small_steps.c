@@ -102,7 +102,7 @@ struct small_steps small_steps_of(const struct ir_model *model,
     record_expr(&m, move[i].edge->guard);
   if (action->n_moves == 2) {
     const struct ir_edge *other = move[1].edge;
-    const uint32_t n = edge->n_values < other->n_values ? edge->n_values : other->n_values;
+    const uint32_t n = MIN_OF(edge->n_values, other->n_values);
     const uint32_t first = step_builder_temporaries(&m, edge->n_values);
     evaluate_message(&m, edge, first);
     store_message(&m, other, first, n);
@@ -123,6 +123,6 @@ struct small_steps small_steps_of(const struct ir_model *model,
 uint32_t small_steps_max_temporaries(const struct small_steps *steps, uint32_t n) {
   uint32_t most = 1;
   for (uint32_t i = 0; i < n; i++)
-    most = steps[i].n_temporaries > most ? steps[i].n_temporaries : most;
+    most = MAX_OF(steps[i].n_temporaries, most);
   return most;
 }

@@ -19,7 +19,7 @@ struct values values_empty(void) {
 
 /* A mask of the lowest n bits; n is clamped to 0..64. */
 static uint64_t lowest(int64_t n) {
-  return n <= 0 ? 0 : bits_lowest(n < 64 ? (uint32_t)n : 64);
+  return n <= 0 ? 0 : bits_lowest((uint32_t)MIN_OF(n, 64));
 }
 
 static void add_bits(struct values *s, int64_t low, int64_t high) {
@@ -31,8 +31,8 @@ static void add_bits(struct values *s, int64_t low, int64_t high) {
 
 struct values values_between(int64_t low, int64_t high) {
   struct values s = values_empty();
-  low = low < INT32_MIN ? INT32_MIN : low;
-  high = high > INT32_MAX ? INT32_MAX : high;
+  low = MAX_OF(low, INT32_MIN);
+  high = MIN_OF(high, INT32_MAX);
   if (low > high)
     return s;
   s.low = (int32_t)low;
@@ -109,8 +109,8 @@ bool values_unite(struct values *s, const struct values *more) {
     return true;
   }
   bool grows = more->low < s->low || more->high > s->high;
-  s->low = more->low < s->low ? more->low : s->low;
-  s->high = more->high > s->high ? more->high : s->high;
+  s->low = MIN_OF(more->low, s->low);
+  s->high = MAX_OF(more->high, s->high);
   for (uint32_t i = 0; i < VALUES_WORDS; i++) {
     grows |= (more->bit[i] & ~s->bit[i]) != 0;
     s->bit[i] |= more->bit[i];
@@ -120,8 +120,8 @@ bool values_unite(struct values *s, const struct values *more) {
 
 struct values values_intersect(const struct values *a, const struct values *b) {
   struct values s = *a;
-  s.low = a->low > b->low ? a->low : b->low;
-  s.high = a->high < b->high ? a->high : b->high;
+  s.low = MAX_OF(a->low, b->low);
+  s.high = MIN_OF(a->high, b->high);
   if (values_is_empty(&s))
     return values_empty();
   for (uint32_t i = 0; i < VALUES_WORDS; i++)
@@ -173,8 +173,8 @@ static void add_one(struct values *s, int32_t v) {
     *s = values_one(v);
     return;
   }
-  s->low = v < s->low ? v : s->low;
-  s->high = v > s->high ? v : s->high;
+  s->low = MIN_OF(v, s->low);
+  s->high = MAX_OF(v, s->high);
   if (has_bit(v))
     bits_set(s->bit, (uint64_t)(v - VALUES_FIRST));
 }

@@ -50,10 +50,6 @@ struct buffers {
   struct weak_edges out;
 };
 
-static uint32_t min(uint32_t a, uint32_t b) {
-  return a < b ? a : b;
-}
-
 /* ---- the analysis ---- */
 
 static struct pending new_pending(const struct weak *w) {
@@ -92,10 +88,10 @@ static bool join_now(const struct buffers *b, struct pending *to) {
 
 static void count_store(struct buffers *b, const struct ir_effect *store) {
   const struct ts_range cells = weak_cells(b->weak, store->target);
-  b->now.total = min(b->now.total + 1, b->bound);
+  b->now.total = MIN_OF(b->now.total + 1, b->bound);
   for (uint32_t c = cells.first; c < cells.first + cells.n; c++) {
     add_origin(b->weak, &b->now, c, store->span);
-    b->now.cell[c].n = min(b->now.cell[c].n + 1, b->bound);
+    b->now.cell[c].n = MIN_OF(b->now.cell[c].n + 1, b->bound);
   }
 }
 
@@ -149,7 +145,7 @@ static uint32_t depth_of(const struct buffers *b, const struct pending *pending,
   const struct ts_range cells = weak_cells(b->weak, reference);
   uint32_t depth = 0;
   for (uint32_t c = cells.first; c < cells.first + cells.n; c++)
-    depth = pending->cell[c].n > depth ? pending->cell[c].n : depth;
+    depth = MAX_OF(pending->cell[c].n, depth);
   return depth;
 }
 

@@ -1,11 +1,11 @@
 /* graph.c - changes to a template's control graph. See graph.h. */
 #include "ir/weak/graph.h"
 
+#include "base/ascii.h"
 #include "ir/model/visit.h"
 #include "ir/weak/build.h"
 #include "ir/weak/loads.h"
 
-#include <ctype.h>
 #include <string.h>
 
 /* ---- stores that are no assignments ---- */
@@ -161,8 +161,7 @@ const char *weak_statement(struct weak *w, const struct ir_edge *e) {
 
 static bool begins_with_word(const char *text, const char *word) {
   const size_t n = strlen(word);
-  return n > 0 && strncmp(text, word, n) == 0 && !isalnum((unsigned char)text[n]) &&
-         text[n] != '_';
+  return n > 0 && strncmp(text, word, n) == 0 && !ascii_is_name_part(text[n]);
 }
 
 /* The statements of a macro have the span of its call, which is the name alone or with

@@ -44,7 +44,7 @@ static bool state_steps(struct weak *w, struct weak_steps all, const char *name)
   uint32_t best = 0;
   for (uint32_t i = 0; i < all.n; i++) {
     const uint32_t rank = rank_for(w, &all.at[i], name);
-    best = rank > best ? rank : best;
+    best = MAX_OF(rank, best);
   }
   for (uint32_t i = 0; i < all.n && best > 0; i++)
     all.at[i].is_stated |= rank_for(w, &all.at[i], name) == best;

@@ -9,13 +9,13 @@
  */
 #include "lang/lang.h"
 
+#include "base/ascii.h"
 #include "base/diag.h"
 #include "base/include.h"
 #include "base/system/object.h"
 #include "base/system/system.h"
 #include "foreign/foreign.h"
 
-#include <ctype.h>
 #include <string.h>
 #include <xxhash.h>
 
@@ -39,17 +39,13 @@ struct c_reader {
  * nothing is reported if the model includes a header of its own, which might use it.
  */
 
-static bool is_word_char(char c) {
-  return isalnum((unsigned char)c) || c == '_';
-}
-
 /* Returns the next word from *at on, and advances *at past it. The span is empty at the end. */
 static struct span next_word(const struct source *source, uint32_t *at) {
   const char *text = source->text;
   uint32_t begin = *at, end;
-  while (begin < source->length && !is_word_char(text[begin]))
+  while (begin < source->length && !ascii_is_name_part(text[begin]))
     begin++;
-  for (end = begin; end < source->length && is_word_char(text[end]);)
+  for (end = begin; end < source->length && ascii_is_name_part(text[end]);)
     end++;
   *at = end;
   return (struct span){source, begin, end};

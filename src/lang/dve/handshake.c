@@ -28,7 +28,7 @@ static int compare_records(const void *va, const void *vb) {
                            (uint32_t)a->side, a->process,  a->span.begin};
   const uint32_t right[] = {b->channel,        b->variable, b->element,
                             (uint32_t)b->side, b->process,  b->span.begin};
-  for (size_t i = 0; i < sizeof left / sizeof *left; i++)
+  for (size_t i = 0; i < COUNT_OF(left); i++)
     if (left[i] != right[i])
       return left[i] < right[i] ? -1 : 1;
   return 0;

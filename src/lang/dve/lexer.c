@@ -6,6 +6,8 @@
  */
 #include "lang/dve/token.h"
 
+#include "base/ascii.h"
+
 #include <string.h>
 
 struct spelling {
@@ -42,22 +44,8 @@ static const struct spelling punctuation[] = {
     {"^", DVE_CARET},
 };
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-
-static bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
-
-static bool is_name_start(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
 static bool is_name_part(char c) {
-  return is_name_start(c) || is_digit(c) || c == '$' || c == '#';
-}
-
-static bool is_space(char c) {
-  return c == ' ' || (c >= '\t' && c <= '\r');
+  return ascii_is_name_start(c) || ascii_is_digit(c) || c == '$' || c == '#';
 }
 
 static char peek(const struct dve_lexer *x, uint32_t ahead) {
@@ -105,7 +93,7 @@ static void skip_blanks(struct dve_lexer *x) {
   for (;;) {
     char c = peek(x, 0);
     uint32_t begin = x->at;
-    if (is_space(c))
+    if (ascii_is_space(c))
       x->at++;
     else if (c == '/' && (peek(x, 1) == '/' || peek(x, 1) == '*'))
       skip_comment(x);
@@ -132,7 +120,7 @@ static struct dve_token lex_word(struct dve_lexer *x) {
     return token_from(x, DVE_BAD, begin);
   }
   const char *word = x->source->text + begin;
-  for (size_t i = 0; i < COUNT(keywords); i++)
+  for (size_t i = 0; i < COUNT_OF(keywords); i++)
     if (keywords[i].text[0] == word[0] && strlen(keywords[i].text) == length &&
         memcmp(keywords[i].text, word, length) == 0)
       return token_from(x, keywords[i].kind, begin);
@@ -142,7 +130,7 @@ static struct dve_token lex_word(struct dve_lexer *x) {
 static struct dve_token lex_number(struct dve_lexer *x) {
   uint32_t begin = x->at;
   int64_t value = 0;
-  while (is_digit(peek(x, 0))) {
+  while (ascii_is_digit(peek(x, 0))) {
     if (value <= INT32_MAX)
       value = value * 10 + (peek(x, 0) - '0');
     x->at++;
@@ -165,7 +153,7 @@ static struct dve_token lex_number(struct dve_lexer *x) {
 }
 
 static const struct spelling *find_punctuation(const struct dve_lexer *x) {
-  for (size_t i = 0; i < COUNT(punctuation); i++) {
+  for (size_t i = 0; i < COUNT_OF(punctuation); i++) {
     const char *text = punctuation[i].text;
     if (peek(x, 0) == text[0] && (text[1] == '\0' || peek(x, 1) == text[1]))
       return &punctuation[i];
@@ -178,7 +166,7 @@ static struct dve_token lex_stray(struct dve_lexer *x) {
   uint32_t begin = x->at;
   while (x->at < x->source->length) {
     char c = peek(x, 0);
-    if (is_space(c) || is_name_part(c) || find_punctuation(x) != NULL)
+    if (ascii_is_space(c) || is_name_part(c) || find_punctuation(x) != NULL)
       break;
     x->at++;
   }
@@ -200,9 +188,9 @@ struct dve_token dve_lex(struct dve_lexer *x) {
   if (x->at >= x->source->length)
     return token_from(x, DVE_END, x->at);
   char c = peek(x, 0);
-  if (is_name_start(c))
+  if (ascii_is_name_start(c))
     return lex_word(x);
-  if (is_digit(c))
+  if (ascii_is_digit(c))
     return lex_number(x);
   const struct spelling *sign = find_punctuation(x);
   if (sign == NULL)
@@ -223,10 +211,10 @@ const char *dve_token_name(enum dve_token_kind kind) {
   default:
     break;
   }
-  for (size_t i = 0; i < COUNT(keywords); i++)
+  for (size_t i = 0; i < COUNT_OF(keywords); i++)
     if (keywords[i].kind == kind)
       return keywords[i].text;
-  for (size_t i = 0; i < COUNT(punctuation); i++)
+  for (size_t i = 0; i < COUNT_OF(punctuation); i++)
     if (punctuation[i].kind == kind)
       return punctuation[i].text;
   return "?";

@@ -51,7 +51,7 @@ static struct span last_end_of(const struct dve_parser *p) {
 
 /* The text from offset `begin` to the end of the last consumed token. */
 struct span dve_span_from(const struct dve_parser *p, uint32_t begin) {
-  return (struct span){p->lexer.source, begin, p->last_end > begin ? p->last_end : begin};
+  return (struct span){p->lexer.source, begin, MAX_OF(p->last_end, begin)};
 }
 
 /* Reports that `wanted` was expected at `position`, and returns false. It adds no message at a
@@ -69,7 +69,7 @@ static bool report_missing(struct dve_parser *p, struct span position, const cha
   if (dve_at(p, DVE_END))
     (void)DVE_PARSE_ERROR(p, last_end_of(p), "expected %s, but the text ends here", wanted);
   else if (DVE_PARSE_ERROR(p, position, "expected %s, but found '%.*s'", wanted,
-                           (int)(length < 40 ? length : 40), span.source->text + span.begin) &&
+                           (int)MIN_OF(length, 40), span.source->text + span.begin) &&
            strncmp(span.source->text + span.begin, "=>", 2) == 0)
     diag_hint(p->diag, "an implication is written '%s', and 'at least' is '>='",
               p->model != NULL ? "->" : "imply");

@@ -307,7 +307,7 @@ bool dialect_is_opaque(const char *tool) {
 }
 
 static bool head_contains(const struct source *source, const char *root) {
-  const size_t head = source->length < HEAD_BYTES ? source->length : HEAD_BYTES;
+  const size_t head = MIN_OF(source->length, HEAD_BYTES);
   return memmem(source->text, head, root, strlen(root)) != NULL;
 }
 

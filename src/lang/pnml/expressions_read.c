@@ -40,8 +40,7 @@ static const struct net_term *read_implies(struct parse *);
 static const struct net_term *fail(struct parse *p, const char *from, const char *message) {
   if (diag_errors(p->scope->diag) == 0) {
     uint32_t begin = (uint32_t)(from - p->begin), end = (uint32_t)(p->at - p->begin);
-    diag_error(p->scope->diag,
-               (struct span){p->scope->source, begin, end < begin ? begin : end}, "%s",
+    diag_error(p->scope->diag, (struct span){p->scope->source, begin, MAX_OF(begin, end)}, "%s",
                message);
     ltl_hint_at_arrow(p->scope->diag, (struct span){p->scope->source, begin, begin});
   }
@@ -343,7 +342,7 @@ static const struct net_term *read_compare(struct parse *p) {
                    {">", NET_LT, true},   {"==", NET_EQ, false}, {"=", NET_EQ, false},
                    {"!=", NET_NE, false}};
   const struct net_term *left = read_sum(p);
-  for (size_t i = 0; left != NULL && i < sizeof operators / sizeof *operators; i++) {
+  for (size_t i = 0; left != NULL && i < COUNT_OF(operators); i++) {
     if (!consume(p, operators[i].text))
       continue;
     const struct net_term *right = read_sum(p);

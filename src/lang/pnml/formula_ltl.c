@@ -104,7 +104,7 @@ static const struct ltl_node *read_path(struct ltl_reader_state *p,
     return read_until(p, node);
   if (xml_is(node, "conjunction") || xml_is(node, "disjunction"))
     return read_junction(p, node);
-  for (size_t i = 0; i < sizeof unary / sizeof *unary; i++)
+  for (size_t i = 0; i < COUNT_OF(unary); i++)
     if (xml_is(node, unary[i].name)) {
       const struct ltl_node *a = read_operand(p, node);
       return a == NULL ? NULL : make(p, unary[i].op, a, NULL, node);

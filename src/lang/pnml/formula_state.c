@@ -89,7 +89,7 @@ static const struct net_term *read_operator(struct queries *q, const struct xml_
 }
 
 const struct net_term *formula_state(struct queries *q, const struct xml_node *node) {
-  for (size_t i = 0; i < sizeof operators / sizeof *operators; i++)
+  for (size_t i = 0; i < COUNT_OF(operators); i++)
     if (xml_is(node, operators[i].name))
       return read_operator(q, node, i);
   if (xml_is(node, "integer-constant"))
@@ -127,18 +127,17 @@ static const char *const temporal[] = {"all-paths", "exists-path", "globally", "
                                        "next",      "until",       "before",   "reach"};
 
 bool formula_is_quantifier(const struct xml_node *node) {
-  return is_one_of(node, quantifiers, sizeof quantifiers / sizeof *quantifiers);
+  return is_one_of(node, quantifiers, COUNT_OF(quantifiers));
 }
 
 bool formula_has_quantifier(const struct xml_node *node) {
-  return has_one_of(node, quantifiers, sizeof quantifiers / sizeof *quantifiers);
+  return has_one_of(node, quantifiers, COUNT_OF(quantifiers));
 }
 
 bool formula_has_path(const struct xml_node *node) {
-  return has_one_of(node, temporal, sizeof temporal / sizeof *temporal);
+  return has_one_of(node, temporal, COUNT_OF(temporal));
 }
 
 bool formula_is_path(const struct xml_node *node) {
-  return is_one_of(node, temporal, sizeof temporal / sizeof *temporal) ||
-         formula_has_path(node);
+  return is_one_of(node, temporal, COUNT_OF(temporal)) || formula_has_path(node);
 }

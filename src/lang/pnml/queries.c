@@ -145,7 +145,7 @@ static bool has_ctl(const struct xml_node *root) {
 /* TAPAAL writes the same format under a namespace of its own. */
 static bool is_known_space(const char *space) {
   static const char *const known[] = {"http://mcc.lip6.fr", "http://tapaal.net"};
-  for (size_t i = 0; space != NULL && i < sizeof known / sizeof *known; i++)
+  for (size_t i = 0; space != NULL && i < COUNT_OF(known); i++)
     if (strncmp(space, known[i], strlen(known[i])) == 0)
       return true;
   return space == NULL;
@@ -196,7 +196,7 @@ bool queries_named(struct queries_list *list, const struct net *net, const char 
           (struct net_query){.id = stat_names[i], .kind = NET_STATISTIC, .statistic = i};
     return true;
   }
-  for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
+  for (size_t i = 0; i < COUNT_OF(known); i++) {
     if (strcmp(name, known[i].name) != 0)
       continue;
     struct net_query *query = ARENA_PUSH(net->arena, list);

@@ -211,7 +211,7 @@ static const struct symmetric_condition *reader_condition(
         value != NULL && (strcasecmp(value, "true") == 0 || strcmp(value, "1") == 0);
     return make(r, is_true ? SYMMETRIC_TRUE : SYMMETRIC_FALSE);
   }
-  for (size_t i = 0; i < sizeof operators / sizeof *operators; i++)
+  for (size_t i = 0; i < COUNT_OF(operators); i++)
     if (xml_is(node, operators[i].name))
       return operators[i].kind >= SYMMETRIC_EQ
                  ? read_comparison(r, node, operators[i].kind, transition)
@@ -366,7 +366,7 @@ static int64_t count_of(const struct symmetric_sum *sum) {
   int64_t count = 0;
   for (uint32_t i = 0; i < sum->n; i++)
     count += sum->at[i].count;
-  return count < 0 ? 0 : count;
+  return MAX_OF(count, 0);
 }
 
 /* Reads the capacity of a place, and its tokens in the final marking. Here and below,

@@ -57,7 +57,7 @@ static uint32_t offset_now(const struct reader *r) {
   if (input == NULL)
     return 0;
   unsigned long at = input->consumed + (unsigned long)(input->cur - input->base);
-  return at < r->source->length ? (uint32_t)at : r->source->length;
+  return (uint32_t)MIN_OF(at, r->source->length);
 }
 
 /* The offset of the "<" of the tag that was just parsed. */
@@ -136,7 +136,7 @@ static void keep_text(struct reader *r) {
 
 static bool is_skipped(const xmlChar *name) {
   static const char *const skipped[] = {"graphics", "placeHolder"};
-  for (size_t i = 0; i < sizeof skipped / sizeof *skipped; i++)
+  for (size_t i = 0; i < COUNT_OF(skipped); i++)
     if (strcmp((const char *)name, skipped[i]) == 0)
       return true;
   return false;
@@ -177,7 +177,7 @@ static void enter_tool(struct reader *r, const struct xml_node *node) {
   const bool is_known = tool != NULL && dialect_find(AS_TOOL, tool) != NULL;
   const uint32_t end = r->depth + (xml_is_nupn(node) ? NUPN_DEPTH : is_known ? 1 : TOOL_DEPTH);
   r->tool_depth = r->depth + 1;
-  r->tool_end = end < XML_MAX_DEPTH ? end : XML_MAX_DEPTH;
+  r->tool_end = MIN_OF(end, XML_MAX_DEPTH);
 }
 
 static void start_element(void *context, const xmlChar *name, const xmlChar *prefix,
@@ -280,7 +280,7 @@ static void note_error(void *context, XML_REPORTED *error) {
 static int read_input(void *context, char *buffer, int length) {
   struct reader *r = context;
   uint32_t left = r->source->length - r->read;
-  uint32_t n = (uint32_t)length < left ? (uint32_t)length : left;
+  uint32_t n = MIN_OF((uint32_t)length, left);
   memcpy(buffer, r->source->text + r->read, n);
   r->read += n;
   return (int)n;

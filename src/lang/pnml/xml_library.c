@@ -37,7 +37,7 @@ const char *xml_library_load(struct xml_library *library, struct arena *arena) {
 #define XML_LIBRARY_NAME_OF(name) #name,
       XML_LIBRARY_FUNCTIONS(XML_LIBRARY_NAME_OF)};
   void **function = (void **)library;
-  for (size_t i = 0; i < sizeof name / sizeof *name; i++) {
+  for (size_t i = 0; i < COUNT_OF(name); i++) {
     function[i] = dlsym(handle, name[i]);
     if (function[i] == NULL)
       return dlerror();

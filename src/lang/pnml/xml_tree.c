@@ -5,9 +5,8 @@
 
 struct span xml_span(const struct source *source, const struct xml_node *node) {
   uint32_t end = node->begin + 1 + (uint32_t)strlen(node->name);
-  if (end > source->length)
-    end = source->length;
-  return (struct span){source, node->begin < end ? node->begin : end, end};
+  end = MIN_OF(end, source->length);
+  return (struct span){source, MIN_OF(node->begin, end), end};
 }
 
 bool xml_is(const struct xml_node *node, const char *name) {

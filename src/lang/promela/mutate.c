@@ -105,7 +105,7 @@ static void split_brackets(struct splitter s, struct range r,
 static void split(struct splitter s, struct range r, enum mutation_direction direction) {
   static const enum promela_token_kind loosest_first[] = {
       PROMELA_T_COMMA, PROMELA_T_ARROW, PROMELA_T_COLON, PROMELA_T_OR, PROMELA_T_AND};
-  for (size_t i = 0; i < sizeof loosest_first / sizeof *loosest_first; i++) {
+  for (size_t i = 0; i < COUNT_OF(loosest_first); i++) {
     const enum promela_token_kind kind = loosest_first[i];
     const bool is_chain = kind == PROMELA_T_OR || kind == PROMELA_T_AND;
     if (find_operator(r, kind) == r.end)

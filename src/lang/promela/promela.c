@@ -341,7 +341,7 @@ void promela_index(struct arena *arena, const struct source *source,
   struct arena *tokens;
   if (!promela_preprocess(arena, p->diag, source, pp_options, &p->text, &tokens)) {
     diag_each(p->diag, note_broken, &out->broken);
-    p->text.n = p->text.n < MAX_PARTIAL ? p->text.n : MAX_PARTIAL;
+    p->text.n = MIN_OF(p->text.n, MAX_PARTIAL);
     *ARENA_PUSH(tokens, &p->text) =
         (struct promela_token){.position.span = {source, source->length, source->length}};
   }

@@ -44,7 +44,7 @@
 static const char *const cc_flags[] = {
     "-std=gnu11",      "-shared", "-fPIC", "-fwrapv", "-fno-strict-aliasing",
     "-fno-math-errno", "-pipe",   "-w",    "-x",      "c"};
-#define CC_FLAGS      (sizeof cc_flags / sizeof cc_flags[0])
+#define CC_FLAGS      COUNT_OF(cc_flags)
 #define CC_SHORT_TEXT ((size_t)128 << 10) /* bytes; longer ones are optimised less */
 
 /* User code computes the same on every processor. The sanitizer's checks of divisions call
@@ -55,7 +55,7 @@ static const char *const cc_user_flags[] = {"-fsigned-char",
                                             "-Wp,-fsanitize=signed-integer-overflow",
                                             "-Wp,-fsanitize-recover=integer-divide-by-zero",
                                             "-Wp,-fsanitize-recover=signed-integer-overflow"};
-#define CC_USER_FLAGS (sizeof cc_user_flags / sizeof cc_user_flags[0])
+#define CC_USER_FLAGS COUNT_OF(cc_user_flags)
 
 struct cc {
   struct budget *budget;
@@ -72,7 +72,7 @@ struct cc {
 struct cc_limits cc_limits_for(size_t text_bytes) {
   uint64_t kilobytes = text_bytes / 1024 + 1;
   uint64_t cpu = 30 + kilobytes / 16;
-  uint32_t seconds = cpu < 600 ? (uint32_t)cpu : 600;
+  uint32_t seconds = (uint32_t)MIN_OF(cpu, 600);
   return (struct cc_limits){.cpu_seconds = seconds,
                             .seconds = 10.0 * seconds,
                             .memory_bytes = ((uint64_t)128 << 20) + kilobytes * (512 << 10)};

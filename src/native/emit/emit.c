@@ -335,8 +335,7 @@ static void emit_body(struct emit *e, struct undo *undo) {
 static void open_lists(struct emit *e) {
   uint32_t max_locations = 0;
   for (uint32_t p = 0; p < e->model->n_processes; p++)
-    if (e->model->process[p]->n_locations > max_locations)
-      max_locations = e->model->process[p]->n_locations;
+    max_locations = MAX_OF(max_locations, e->model->process[p]->n_locations);
   e->head = ARENA_ARRAY(e->arena, max_locations, uint32_t);
   e->tail = ARENA_ARRAY(e->arena, max_locations, uint32_t);
   if (!e->has_frames)
@@ -383,7 +382,7 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
       .failed_start = options->failed_start,
       .special = emit_special};
   struct text *const own[] = {&e.body, &e.tables, &e.expr, &e.scratch};
-  for (size_t i = 0; i < sizeof own / sizeof *own; i++) {
+  for (size_t i = 0; i < COUNT_OF(own); i++) {
     text_init(own[i], out->budget, out->purpose);
     text_add(own[i], "\n", 1); /* allocates the buffer, so that `at` is not NULL */
   }
@@ -391,13 +390,13 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
   /* The code for predecessors adds faults, which shift the late ones and those of claims. */
   bool good = emit_guarded(&e, options->undo,
                            options->compiler != NATIVE_NONE || e.counts_predecessors);
-  for (size_t i = 0; i < sizeof own / sizeof *own; i++)
+  for (size_t i = 0; i < COUNT_OF(own); i++)
     good = good && !own[i]->failed;
   if (good && options->compiler != NATIVE_NONE)
     print_all(&e, out);
   if (options->numbering != NULL)
     *options->numbering = e.numbering;
-  for (size_t i = 0; i < sizeof own / sizeof *own; i++)
+  for (size_t i = 0; i < COUNT_OF(own); i++)
     text_free(own[i]);
   return good && (!out->failed || options->numbering != NULL);
 }

@@ -90,7 +90,7 @@ static uint32_t count_combinations(struct interpreter *in) {
   uint64_t total = 1;
   for (uint32_t i = 0, action; i < in->m->stepper.n_processes; i++) {
     total *= count_enabled(in, i, 0, &action);
-    total = total < too_many ? total : too_many;
+    total = MIN_OF(total, too_many);
   }
   if (total == too_many)
     step_raise(in, in->m->model, IR_FAULT);

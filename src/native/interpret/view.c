@@ -41,7 +41,7 @@ static void write_cell(struct stepper_path *path, uint32_t cell, int32_t value) 
   const struct ts_variable *variable = &v->variable[slot->variable];
   ts_write(v->row + slot->offset, slot->bytes,
            (uint32_t)(value - (variable->is_location && value > 0 ? 1 : 0)));
-  v->changed |= UINT64_C(1) << (variable->component < 63 ? variable->component : 63);
+  v->changed |= UINT64_C(1) << MIN_OF(variable->component, 63);
   if (cell == v->in.m->model->live_slot)
     v->length = length_of(v->in.m, v->row);
 }

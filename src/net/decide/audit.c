@@ -57,7 +57,7 @@ struct net_audit *net_audit_open(const struct net_facts *facts, const struct net
   const size_t bytes = sizeof(uint32_t) * net->n_places + 16; /* of any layout */
   const uint32_t words = net->n_places / 64 + 1;
   const uint64_t novel = (uint64_t)2 * NET_SAMPLED_FIRINGS * net->n_transitions;
-  const uint32_t kept = novel < MARKED_WORDS / words ? (uint32_t)novel : MARKED_WORDS / words;
+  const uint32_t kept = (uint32_t)MIN_OF(novel, MARKED_WORDS / words);
   struct net_audit *a = ARENA_NEW(arena, struct net_audit);
   *a =
       (struct net_audit){.facts = facts,
@@ -377,8 +377,7 @@ const char *net_audit_rules(struct net_audit *a, const struct workflow *w,
   struct guided_walks p;
   uint32_t longest = 0;
   for (uint32_t t = 0; t < reduced->net->n_transitions; t++)
-    if (workflow_expand(w, t, NULL) > longest)
-      longest = workflow_expand(w, t, NULL);
+    longest = MAX_OF(longest, workflow_expand(w, t, NULL));
   uint32_t *run = ARENA_ARRAY(reduced->net->arena, longest, uint32_t);
   guided_walks_open(&p, reduced, reduced->net->arena);
   for (const uint64_t end = a->counts.cost + cost; a->counts.cost < end;) {

@@ -22,7 +22,7 @@ static uint64_t to_fireable(const struct fire *f, const struct net_term *term, b
     const uint64_t missing = action == TS_NONE ? FAR : missing_tokens(f, term->item[i], state);
     if (missing == 0 && fire_enabled(f, action, state))
       enabled++;
-    nearest = missing < nearest ? missing : nearest;
+    nearest = MIN_OF(missing, nearest);
   }
   return !wanted ? enabled : enabled > 0 ? 0 : nearest + (nearest == 0 ? 1 : 0);
 }
@@ -51,8 +51,8 @@ uint64_t distance_to(const struct fire *f, const struct net_term *term, bool wan
   const uint64_t a = distance_to(f, term->a, wanted, state);
   const uint64_t b = a == 0 && !needs_both ? 0 : distance_to(f, term->b, wanted, state);
   if (needs_both)
-    return a + b < FAR ? a + b : FAR;
-  return a < b ? a : b;
+    return MIN_OF(a + b, FAR);
+  return MIN_OF(a, b);
 }
 
 uint64_t distance_cost(const struct net *net, const struct net_term *term) {

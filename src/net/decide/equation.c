@@ -68,7 +68,7 @@ static void read_values(struct child *c, char letter, uint32_t *value, uint32_t 
   for (uint32_t i = 0; i < n && (at = strchr(at, letter)) != NULL; i++) {
     at += strcspn(at, " \n");
     const unsigned long long read = strtoull(at, NULL, 10);
-    value[i] = read < UINT32_MAX ? (uint32_t)read : UINT32_MAX;
+    value[i] = (uint32_t)MIN_OF(read, UINT32_MAX);
   }
 }
 
@@ -133,8 +133,7 @@ static enum equation_result check(struct child *c, enum equation_result if_refut
                                   uint64_t divisor) {
   const struct equation *e = c->equation;
   const uint64_t effort = e->effort / divisor + 1;
-  text_printf(&c->text, "(set-option :rlimit %" PRIu64 ")",
-              effort < INT32_MAX ? effort : INT32_MAX);
+  text_printf(&c->text, "(set-option :rlimit %" PRIu64 ")", MIN_OF(effort, INT32_MAX));
   if (e->seconds > 0 && e->seconds < 1e6)
     text_printf(&c->text, "(set-option :timeout %u)",
                 1 + (unsigned)(1000 * e->seconds / (double)divisor));

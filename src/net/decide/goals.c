@@ -4,7 +4,7 @@
 static const struct net_term dead = {.kind = NET_DEAD};
 
 static const uint32_t *identity_of(const struct net *net, struct arena *arena) {
-  const uint32_t n = net->n_places > net->n_transitions ? net->n_places : net->n_transitions;
+  const uint32_t n = MAX_OF(net->n_places, net->n_transitions);
   uint32_t *identity = ARENA_ARRAY(arena, n + (size_t)1, uint32_t);
   for (uint32_t i = 0; i < n; i++)
     identity[i] = i;

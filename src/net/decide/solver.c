@@ -6,6 +6,7 @@
  */
 #include "net/decide/solver.h"
 
+#include "base/bits.h"
 #include "base/process.h"
 #include "base/system/object.h"
 
@@ -61,7 +62,7 @@ static bool load(struct solver_session *s) {
   if (handle == NULL)
     return false;
   s->failure[0] = '\0';
-  for (size_t i = 0; i < sizeof name / sizeof *name; i++) {
+  for (size_t i = 0; i < COUNT_OF(name); i++) {
     s->function[i] = dlsym(handle, name[i]);
     if (s->function[i] == NULL) {
       record(s->failure, dlerror());
@@ -112,7 +113,7 @@ bool solver_open(struct solver *s, size_t shared_bytes) {
 void solver_start(struct solver *s, uint64_t memory,
                   void (*work)(struct solver_session *, void *context), void *context) {
   const pid_t child = process_fork();
-  s->child = child > 0 ? child : 0;
+  s->child = MAX_OF(child, 0);
   if (child < 0)
     snprintf(s->failure, FAILURE_BYTES, "its process did not start: %s", strerror(errno));
   if (child != 0)

@@ -142,7 +142,7 @@ static uint64_t distance_of(struct walker *w, const uint8_t *state) {
  * Sets w->distance. */
 static uint32_t choose_guided(struct walker *w) {
   const struct enabled_set *set = &w->enabled;
-  const uint32_t n = draw(w, 16) == 0 ? 1 : set->n < CANDIDATES ? set->n : CANDIDATES;
+  const uint32_t n = draw(w, 16) == 0 ? 1 : MIN_OF(set->n, CANDIDATES);
   uint64_t least = UINT64_MAX, nearest = 0;
   uint32_t best = TS_NONE;
   for (uint32_t i = 0; i < n; i++) {
@@ -205,7 +205,7 @@ static uint32_t choose(struct walker *w, enum strategy strategy) {
   if (strategy >= BIASED)
     return choose_by_key(w, strategy);
   if (strategy == NEWEST && draw(w, 8) > 0)
-    return set->member[set->n - 1 - draw(w, set->n < 3 ? set->n : 3)];
+    return set->member[set->n - 1 - draw(w, MIN_OF(set->n, 3))];
   if (strategy == REPEATED && last != TS_NONE && set->index[last] != TS_NONE &&
       draw(w, 1024) > 0)
     return last;
@@ -221,7 +221,7 @@ static uint64_t next_length(struct walker *w) {
   if (restarts)
     w->luby_u++;
   w->luby_v = restarts ? 1 : 2 * w->luby_v;
-  return length < MAX_LENGTH ? length : MAX_LENGTH;
+  return MIN_OF(length, MAX_LENGTH);
 }
 
 static enum strategy begin(struct walker *w, const struct goal *goal, const uint32_t *counts) {
@@ -260,7 +260,7 @@ struct net_walk walker_run(struct walker *w, const struct goal *goal, const uint
     if (!goes_on || w->work >= due || w->has_news || w->distance == 0 ||
         (goal->sum != NULL && w->distance < record)) {
       net_queries_visit(q, w->state);
-      record = w->distance < record ? w->distance : record;
+      record = MIN_OF(w->distance, record);
       w->has_news = false;
       w->work += cost;
       due = w->work + cost / 2;

@@ -76,8 +76,8 @@ static void put_axis(const struct chart_plot *plot, char axis, bool relative, FI
   double least = relative ? 100 : coordinate(plot, 0, axis), most = least;
   for (uint32_t i = 0; i < plot->points.n; i++) {
     const double value = coordinate(plot, i, axis);
-    least = value < least ? value : least;
-    most = value > most ? value : most;
+    least = MIN_OF(value, least);
+    most = MAX_OF(value, most);
   }
   if (least > 0 && most / least >= 10) {
     put_logarithmic(axis, least / 1.3, most * 1.3, to);

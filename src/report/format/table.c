@@ -103,7 +103,7 @@ static int column_width(const struct table *t, uint32_t column) {
   int most = utf8_width(t->columns.at[column]);
   for (uint32_t i = 0; i < rows_of(t); i++) {
     int width = utf8_width(cell_at(t, i, column)->text);
-    most = width > most ? width : most;
+    most = MAX_OF(width, most);
   }
   return most;
 }

@@ -167,7 +167,7 @@ static void print_row(const struct table *t, const struct outcome_claim *c) {
   fprintf(t->out, "%s%*s%s%-*s%s", title.at, t->title_width - utf8_width(title.at), "",
           style_on(t->how.color, style), t->word_width, word_of(c), style_off(t->how.color));
   const int left = (int)t->how.columns - t->title_width - t->word_width;
-  const int room = left > MIN_DETAIL ? left : MIN_DETAIL;
+  const int room = MAX_OF(left, MIN_DETAIL);
   char detail[DETAIL_BYTES] = "";
   FILE *to = fmemopen(detail, sizeof detail - 1, "w");
   print_detail(t->run, c, room, to != NULL ? to : t->out);
@@ -212,8 +212,8 @@ static bool find_safety(const struct outcome *run, struct outcome_claim *safety)
 
 static void widen(struct table *t, const struct outcome_claim *c) {
   const int title = utf8_width(title_of(t->run, c).at) + 2, word = (int)strlen(word_of(c)) + 2;
-  t->title_width = title > t->title_width ? title : t->title_width;
-  t->word_width = word > t->word_width ? word : t->word_width;
+  t->title_width = MAX_OF(title, t->title_width);
+  t->word_width = MAX_OF(word, t->word_width);
 }
 
 void outcome_print_overview(const struct outcome *run, struct outcome_overview how, FILE *out) {

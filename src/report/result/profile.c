@@ -120,7 +120,7 @@ static struct value_name place_of(const struct profile_row *row) {
 }
 
 static int wider(int width, const char *text) {
-  return utf8_width(text) > width ? utf8_width(text) : width;
+  return MAX_OF(utf8_width(text), width);
 }
 
 void profile_print(const struct outcome *run, FILE *out) {

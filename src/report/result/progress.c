@@ -159,7 +159,7 @@ static bool add_cores(struct line *line, const struct progress_cores *cores) {
               {cores->probes, "probes"}};
   char text[80] = "";
   size_t length = 0;
-  for (size_t i = 0; i < sizeof uses / sizeof *uses; i++)
+  for (size_t i = 0; i < COUNT_OF(uses); i++)
     if (uses[i].n > 0)
       length += (size_t)snprintf(text + length, sizeof text - length, "%s%u %s",
                                  length > 0 ? "+" : "", uses[i].n, uses[i].use);
@@ -209,7 +209,7 @@ static void compose(struct line *line, const struct progress *p, double now) {
 static double entry_after(double elapsed) {
   double due = PROGRESS_LOG_DELAY;
   while (due <= elapsed)
-    due += due < PROGRESS_LOG_LIMIT ? due : PROGRESS_LOG_LIMIT;
+    due += MIN_OF(due, PROGRESS_LOG_LIMIT);
   return due;
 }
 

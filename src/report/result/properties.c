@@ -14,7 +14,7 @@ static int widest_property(const struct outcome *run) {
   int width = 0;
   for (uint32_t i = 0; i < run->n_claims; i++) {
     const int own = utf8_width(title_of(&run->claim[i]));
-    width = own > width ? own : width;
+    width = MAX_OF(own, width);
   }
   return width;
 }
@@ -34,7 +34,7 @@ void outcome_print_properties(const struct outcome *run, FILE *out, bool color) 
   const int width = widest_property(run);
   size_t word = 0;
   for (uint32_t i = 0; i < run->n_claims; i++)
-    word = strlen(word_of(&run->claim[i])) > word ? strlen(word_of(&run->claim[i])) : word;
+    word = MAX_OF(strlen(word_of(&run->claim[i])), word);
   for (uint32_t i = 0; i < run->n_claims; i++) {
     const struct outcome_claim *c = &run->claim[i];
     fprintf(out, "%s%*s  ", title_of(c), width - utf8_width(title_of(c)), "");

@@ -180,7 +180,7 @@ static void write_estimate(struct json *json, const struct outcome *run) {
     json_put_real(json, "union_coverage", outcome_union_coverage(run));
   else
     json_put_null(json, "union_coverage");
-  json_put_unsigned(json, "runs_at_once", run->runs_at_once > 1 ? run->runs_at_once : 1);
+  json_put_unsigned(json, "runs_at_once", MAX_OF(run->runs_at_once, 1));
   json_open_array(json, "runs", true);
   for (uint32_t i = 0; i < run->n_runs; i++) {
     json_open_object(json, NULL, true);

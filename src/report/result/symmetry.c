@@ -1,6 +1,7 @@
 /* symmetry.c - names a group of renamings, or what prevents one. See symmetry.h. */
 #include "report/result/symmetry.h"
 
+#include "base/ascii.h"
 #include "report/format/number.h"
 #include "report/trail/steps_label.h"
 
@@ -19,7 +20,7 @@ static bool is_next(const char *a, const char *b) {
   while (end > 0 && (a[end - 1] < '0' || a[end - 1] > '9'))
     end--;
   size_t begin = end;
-  while (begin > 0 && a[begin - 1] >= '0' && a[begin - 1] <= '9')
+  while (begin > 0 && ascii_is_digit(a[begin - 1]))
     begin--;
   char *rest;
   return begin < end && strncmp(a, b, begin) == 0 &&
@@ -83,7 +84,7 @@ void symmetry_write(const struct ts_group *g, struct json *json) {
   if (order < 1e15)
     json_put_unsigned(json, "order", (uint64_t)order);
   else
-    json_put_real(json, "order", order < 1e300 ? order : 1e300);
+    json_put_real(json, "order", MIN_OF(order, 1e300));
   json_open_array(json, "classes", true);
   for (uint32_t i = 0; is_applied && i < g->n_classes; i++) {
     json_open_object(json, NULL, true);

@@ -229,7 +229,7 @@ static enum reordering_rating rate_writer(const struct follower *f, const struct
     enum reordering_rating rating = REORDERING_OVERTAKES;
     if (s->last_missed.time > p->next)
       rating = s->at.time == p->time ? REORDERING_ADJACENT : REORDERING_MISSED;
-    best = rating > best ? rating : best;
+    best = MAX_OF(rating, best);
   }
   return best;
 }
@@ -255,7 +255,7 @@ static const uint8_t *rate_places(const struct follower *f) {
       rating = REORDERING_MISSED;
     if (f->weak->places.at[p->place].kind == TS_AFTER_LOAD)
       rating = rating >= REORDERING_MISSED ? REORDERING_OVERTAKES : REORDERING_PASSED;
-    all[p->place] = rating > all[p->place] ? (uint8_t)rating : all[p->place];
+    all[p->place] = (uint8_t)MAX_OF(rating, all[p->place]);
   }
   return all;
 }

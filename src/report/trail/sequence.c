@@ -139,7 +139,7 @@ static void add_send(struct sequence *s, const struct operation *op) {
   }
   row->fate = SEQUENCE_UNRECEIVED;
   row->remark = "never received";
-  const uint32_t at = op->transfer.position < q->n ? op->transfer.position : q->n;
+  const uint32_t at = MIN_OF(op->transfer.position, q->n);
   (void)ARENA_PUSH(s->arena, q);
   memmove(q->at + at + 1, q->at + at, (q->n - 1 - at) * sizeof *q->at);
   q->at[at] = m;

@@ -145,16 +145,15 @@ static uint32_t text_width(const char *text) {
 /* Wide enough for the title, the columns, and the texts that are never cut. */
 static uint32_t width_of(const struct picture *p, const char *title) {
   uint32_t width = 20 + text_width(title);
-  width = x_of(p, p->chart->n_columns) > width ? x_of(p, p->chart->n_columns) : width;
+  width = MAX_OF(x_of(p, p->chart->n_columns), width);
   for (uint32_t i = 0; i < p->chart->n_rows; i++) {
     const struct sequence_row *row = &p->chart->row[i];
-    const uint32_t label =
-        text_width(row->text) < p->column ? text_width(row->text) : p->column;
+    const uint32_t label = MIN_OF(text_width(row->text), p->column);
     const uint32_t end = row->column == TS_NONE ? x_of(p, 0) + 20 + text_width(row->text)
                          : row->remark != NULL
                              ? x_of(p, row->column) + 40 + label + text_width(row->remark)
                              : 0;
-    width = end > width ? end : width;
+    width = MAX_OF(end, width);
   }
   return width;
 }
@@ -192,8 +191,7 @@ static void put_head(const struct sequence_pen *pen, const struct picture *p, ui
 /* The lines come first, so that they pass behind the labels. */
 static void draw(const struct sequence_pen *pen, const struct sequence_chart *chart) {
   const uint32_t wanted = (uint32_t)(SVG_CHAR_WIDTH * sequence_longest_message(chart)) + 32;
-  const struct picture picture = {chart, wanted > SVG_COLUMN ? wanted : SVG_COLUMN},
-                       *p = &picture;
+  const struct picture picture = {chart, MAX_OF(wanted, SVG_COLUMN)}, *p = &picture;
   const uint32_t width = width_of(p, pen->title);
   put_head(pen, p, width);
   for (uint32_t i = 0; i < chart->n_rows; i++)

@@ -60,7 +60,7 @@ static void put(struct canvas *c, uint32_t at, uint32_t end, const char *text) {
 static void put_label(struct canvas *c, uint32_t at, uint32_t end,
                       const struct sequence_row *row) {
   const char *number = row->tail + strspn(row->tail, " ");
-  end = end < c->size ? end : c->size;
+  end = MIN_OF(end, c->size);
   c->has_label = at + strlen(row->text) <= end;
   if (c->has_label || !sequence_is_message(row))
     put(c, at, end, row->text);
@@ -102,7 +102,7 @@ static uint32_t space_end(const struct canvas *c, uint32_t at) {
  * process gets a head. The label, if any, goes into the first stretch without a crossing. */
 static void stroke(struct canvas *c, uint32_t a, uint32_t b, const char ends[2],
                    const struct sequence_row *label) {
-  const uint32_t low = a < b ? a : b, high = a < b ? b : a;
+  const uint32_t low = MIN_OF(a, b), high = MAX_OF(b, a);
   uint32_t clear = low + 1;
   while (clear < high && c->line[clear] != ':')
     clear++;
@@ -124,7 +124,7 @@ static bool has_line(const struct sequence_row *row) {
 }
 
 static uint32_t lane_column(const struct sequence_row *row) {
-  return row->column > row->to ? row->column : row->to;
+  return MAX_OF(row->column, row->to);
 }
 
 /* Frees the outermost lane on one side, by moving its neighbours inwards in a line of its own.
@@ -270,13 +270,13 @@ static void lay_out(struct canvas *c) {
   }
   const uint32_t available = n == 0 || used > columns ? 0 : (columns - used) / n;
   const uint32_t wanted = sequence_longest_message(c->chart) + TEXT_ARROW;
-  const uint32_t widest = wanted > TEXT_MAX_COLUMN ? wanted : TEXT_MAX_COLUMN;
-  c->width = available < min ? min : available > widest ? widest : available;
+  const uint32_t widest = MAX_OF(wanted, TEXT_MAX_COLUMN);
+  c->width = available < min ? min : MIN_OF(widest, available);
   for (uint32_t i = 0; i < n; i++, x += c->width) {
     x += c->column[i].n_lanes == 0 ? 0 : 2 * c->column[i].n_lanes + 1;
     c->column[i].x = x;
   }
-  c->size = x > columns ? x : columns;
+  c->size = MAX_OF(x, columns);
 }
 
 static void draw(const struct sequence_pen *pen, const struct sequence_chart *chart) {

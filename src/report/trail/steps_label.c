@@ -131,7 +131,7 @@ uint32_t steps_inner(const struct ts *ts, struct inside *inside, const uint8_t *
                      uint32_t length, struct ts_event event, uint32_t *action) {
   const struct ts_code *code = ts_code(ts);
   if (inside != NULL && inside_read(inside, ts, before, length, event)) {
-    uint32_t most = inside->n_steps < STEPS_INNER ? inside->n_steps : STEPS_INNER;
+    uint32_t most = MIN_OF(inside->n_steps, STEPS_INNER);
     for (uint32_t i = 0; i < most; i++)
       action[i] = inside_action(inside, i);
     return most;
@@ -141,7 +141,7 @@ uint32_t steps_inner(const struct ts *ts, struct inside *inside, const uint8_t *
     return 1;
   }
   uint32_t n = code->steps(ts, before, length, event, action, STEPS_INNER);
-  return n < STEPS_INNER ? n : STEPS_INNER;
+  return MIN_OF(n, STEPS_INNER);
 }
 
 bool steps_is_implicit(const struct ts_shape *shape, uint32_t action) {

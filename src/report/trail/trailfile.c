@@ -9,6 +9,7 @@
 #include "report/trail/cause.h"
 #include "report/trail/cycle.h"
 
+#include "base/ascii.h"
 #include "base/source.h"
 
 #include <assert.h>
@@ -35,7 +36,7 @@ struct reader {
 /* ---- reading ---- */
 
 static bool damaged(struct reader *r, const char *expected) {
-  uint32_t begin = r->at < r->end ? r->at : r->end;
+  uint32_t begin = MIN_OF(r->at, r->end);
   struct span span = {r->source, begin, r->end};
   diag_error(r->diag, span, "this file is not a trail, or is damaged: expected %s", expected);
   return false;
@@ -74,7 +75,7 @@ static bool take_number(struct reader *r, uint32_t *value) {
   const char *text = r->source->text;
   uint32_t from = r->at;
   uint64_t number = 0;
-  while (r->at < r->end && text[r->at] >= '0' && text[r->at] <= '9' && r->at - from < 10)
+  while (r->at < r->end && ascii_is_digit(text[r->at]) && r->at - from < 10)
     number = number * 10 + (uint64_t)(text[r->at++] - '0');
   bool ok = r->at > from && number <= UINT32_MAX && (text[from] != '0' || r->at == from + 1);
   if (!ok) {
@@ -90,7 +91,7 @@ static bool take_space(struct reader *r) {
 }
 
 static int hex_digit(char c) {
-  if (c >= '0' && c <= '9')
+  if (ascii_is_digit(c))
     return c - '0';
   if (c >= 'a' && c <= 'f')
     return c - 'a' + 10;
@@ -619,7 +620,7 @@ static bool starts_with(const char *line, const char *word) {
 static bool is_ignored(const char *option) {
   static const char *const name[] = {
       "claim=", "ltl=", "unfair=", "buffer=", "full-buffer=", "reading="};
-  for (uint32_t i = 0; i < sizeof name / sizeof *name; i++)
+  for (uint32_t i = 0; i < COUNT_OF(name); i++)
     if (starts_with(option, name[i]))
       return true;
   return false;

@@ -166,7 +166,7 @@ static void visit_event(struct survey *s, const uint8_t *state, uint32_t length,
 static bool keep(struct survey *s, uint32_t i, const uint8_t *state, uint32_t length) {
   const size_t stride = ts_stride(s->model->shape) + 8u;
   if (i * (stride + sizeof(struct visited)) >
-      bits_min(MAX_BYTES, budget_left_nominal(s->next.budget) / 4))
+      MIN_OF(MAX_BYTES, budget_left_nominal(s->next.budget) / 4))
     return false;
   if (i == s->states.n)
     *ARENA_PUSH(s->arena, &s->states) = (struct visited){arena_alloc(s->arena, stride), 0};

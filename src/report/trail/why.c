@@ -236,8 +236,8 @@ static bool is_started(const struct ts_shape *shape, const struct ts_statement *
   for (const struct ts_statement *s = first; s < end; s++) {
     if (s->is_initial)
       return true;
-    low = s->from < low ? s->from : low;
-    high = s->from > high ? s->from : high;
+    low = MIN_OF(s->from, low);
+    high = MAX_OF(s->from, high);
   }
   for (uint32_t i = 0; i < ts_notes(shape)->n_statements; i++) {
     const uint32_t start = ts_notes(shape)->statement[i].starts;

@@ -41,7 +41,7 @@ void parents_free(struct parents *p) {
 /* The next larger size, at least `least` bytes, in whole pages. */
 static uint64_t next_size(uint64_t bytes, uint64_t least) {
   uint64_t next = bytes < 64 * PARENTS_PAGE ? 2 * bytes : bytes + bytes / 8;
-  next = next < least ? least : next;
+  next = MAX_OF(least, next);
   uint64_t unit = next < 8 * BUDGET_HUGE ? PARENTS_PAGE : BUDGET_HUGE;
   return (next + unit - 1) / unit * unit;
 }
@@ -246,7 +246,7 @@ bool parents_serialize(struct parents *p, struct sink *sink) {
   uint64_t *const number[] = {&p->n,     &p->initial, &p->last, &p->end,
                               &p->n_far, &bits,       &nth,     &far};
   sink_section(sink, "parents");
-  for (uint32_t i = 0; i < sizeof number / sizeof *number; i++)
+  for (uint32_t i = 0; i < COUNT_OF(number); i++)
     sink_pass(sink, number[i], sizeof *number[i]);
   if (p->end > bits || p->n > nth || p->n_far > far)
     sink_refuse(sink, "has more parents than there is room for");

@@ -74,7 +74,7 @@ static inline bool parents_add(struct parents *p, uint64_t parent, uint32_t nth)
     return false;
   if (nth >= 255 && !parents_add_far(p, nth))
     return false;
-  p->nth[p->n++ - p->first_nth] = nth < 255 ? (uint8_t)nth : 255;
+  p->nth[p->n++ - p->first_nth] = (uint8_t)MIN_OF(nth, 255);
   p->bit[(at - p->first_bit) / 64] |= UINT64_C(1) << (at % 64);
   p->end = at + 1;
   p->last = parent;

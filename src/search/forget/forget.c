@@ -32,8 +32,7 @@ static const struct interface_function functions[] = {
 };
 
 const char *forget_broken(const struct forget_kind *kind) {
-  return interface_mismatch(kind, kind->traits, functions,
-                            sizeof functions / sizeof *functions);
+  return interface_mismatch(kind, kind->traits, functions, COUNT_OF(functions));
 }
 
 const struct forget_kind *forget_by_name(const char *name) {

@@ -36,8 +36,7 @@ uint64_t marks_evict(struct marks *m, const struct forget_config *config, uint64
   const uint64_t stored = config->stats->stored;
   if (m->n[0] + m->n[1] <= stored / LEAST_PART)
     return 0;
-  if (n < stored / USUAL_PART)
-    n = stored / USUAL_PART;
+  n = MAX_OF(n, stored / USUAL_PART);
   uint64_t unseen[MARKS_RANKS] = {m->n[0], m->n[1]};
   uint64_t wanted[MARKS_RANKS] = {n, n > m->n[0] ? n - m->n[0] : 0};
   uint64_t cursor = 0, evicted = 0, ref[STORE_DRAIN], bits[STORE_DRAIN];

@@ -236,7 +236,7 @@ static uint32_t counter_bits(const struct ts_shape *shape) {
   if (shape->max_predecessors == 0)
     return DEFAULT_COUNTER_BITS;
   uint32_t bits = 64 - (uint32_t)__builtin_clzll(most + 1);
-  return bits < MAX_COUNTER_BITS ? bits : MAX_COUNTER_BITS;
+  return MIN_OF(bits, MAX_COUNTER_BITS);
 }
 
 /* True if the order is best:pseudo-root, which sorts by gain. */

@@ -80,7 +80,7 @@ void shortage_note_open(struct shortage *s) {
     uint32_t node = tdtree_next_open(tree, &cursor);
     const struct tdtree_node *at = tdtree_at(tree, node);
     once_set_bits(s->once, at->ref, once_bits(s->once, at->ref) | shortage_bits(s, node));
-    least = at->depth < least ? at->depth : least;
+    least = MIN_OF(at->depth, least);
   }
   s->level = least; /* the level that is fired next */
 }

@@ -44,7 +44,7 @@ uint32_t strategy_quantize(uint64_t number) {
     return (uint32_t)number;
   uint32_t log = 63u - (uint32_t)__builtin_clzll(number);
   uint32_t step = (log - 3) * 16 + (uint32_t)((number >> (log - 4)) & 15);
-  return step > 255 ? 255 : step;
+  return MIN_OF(step, 255);
 }
 
 /* Parses "/PERIOD/OFFSET…". s->offsets is a bit set, which is {0} if no offset is given. */
@@ -96,13 +96,13 @@ static bool parse_part(struct strategy *s, const char *text, const char *end) {
   bool reversed = *text == '-';
   text += reversed ? 1 : 0;
   size_t length = strcspn(text, "+,/");
-  if (text + length > end || s->n == sizeof s->part / sizeof *s->part)
+  if (text + length > end || s->n == COUNT_OF(s->part))
     return false;
   if (length == 3 && memcmp(text, "age", 3) == 0 && text + length == end)
     return set_pick(s, reversed ? CANDIDATES_YOUNGEST : CANDIDATES_OLDEST);
   if (length == 6 && memcmp(text, "random", 6) == 0 && text + length == end && !reversed)
     return set_pick(s, CANDIDATES_RANDOM);
-  for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+  for (size_t i = 0; i < COUNT_OF(names); i++) {
     if (strlen(names[i].name) != length || memcmp(names[i].name, text, length) != 0)
       continue;
     bool strata = names[i].what == STRATEGY_STRATIFIED, share = names[i].what == STRATEGY_SHARE;
@@ -142,7 +142,7 @@ bool strategy_parse(struct strategy *s, const char *text, const char **why) {
   }
   uint32_t left = RANK_BITS;
   for (uint32_t i = 0; i < s->n; i++) {
-    uint32_t bits = s->part[i].bits < left ? s->part[i].bits : left;
+    uint32_t bits = MIN_OF(s->part[i].bits, left);
     s->part[i].shift = left -= bits;
     s->part[i].bits = bits;
     if (bits == 0) {
@@ -158,12 +158,12 @@ bool strategy_parse(struct strategy *s, const char *text, const char **why) {
 static uint32_t fit(const struct strategy_part *part, uint32_t value, uint32_t wide) {
   uint32_t most = (1u << part->bits) - 1;
   value = wide > part->bits ? value >> (wide - part->bits) : value;
-  value = value > most ? most : value;
+  value = MIN_OF(most, value);
   return (part->reversed ? most - value : value) << part->shift;
 }
 
 static uint32_t clamp_count(uint32_t number) {
-  return number > 15 ? 15 : number;
+  return MIN_OF(number, 15);
 }
 
 static uint32_t part_rank(const struct strategy *s, const struct strategy_part *part,

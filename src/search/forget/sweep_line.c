@@ -117,8 +117,7 @@ static bool added(struct forget *f, uint32_t node, uint32_t pred, const uint8_t 
   if (key == f->now) {
     *later = false;
     f->members++;
-    if (f->members > f->widest)
-      f->widest = f->members;
+    f->widest = MAX_OF(f->widest, f->members);
     return true;
   }
   tdtree_at(f->cache.config.tree, node)->flags |= TDTREE_PERSISTENT;
@@ -175,14 +174,14 @@ static enum forget_resumed resume(struct forget *f, bool (*add)(void *, uint32_t
     if (!add(context, node))
       return FORGET_NO_MEMORY;
   }
-  f->widest = f->members > f->widest ? f->members : f->widest;
+  f->widest = MAX_OF(f->members, f->widest);
   return FORGET_MORE;
 }
 
 /* All candidates are in the current class, since those of earlier ones were deleted. */
 static uint64_t evict(struct forget *f, uint64_t n) {
   uint64_t dropped = cache_evict(&f->cache, n);
-  f->members -= dropped < f->members ? dropped : f->members;
+  f->members -= MIN_OF(dropped, f->members);
   return dropped;
 }
 
@@ -190,7 +189,7 @@ static uint64_t evict(struct forget *f, uint64_t n) {
 static bool serialize(struct forget *f, struct sink *sink) {
   sink_section(sink, "sweep-line");
   uint64_t *const number[] = {&f->now, &f->members, &f->persistent, &f->widest, &f->rounds};
-  for (uint32_t i = 0; i < sizeof number / sizeof *number; i++)
+  for (uint32_t i = 0; i < COUNT_OF(number); i++)
     sink_pass(sink, number[i], sizeof *number[i]);
   sink_pass(sink, &f->began, sizeof f->began);
   if (!cache_serialize(&f->cache, sink) || !heap_serialize(&f->later, sink) ||

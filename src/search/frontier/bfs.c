@@ -186,7 +186,7 @@ static void count_back_edges(struct frontier *f, const struct open_range *range)
   /* New states have refs beyond the level, so the answers need no test. */
   for (uint32_t i = range->from; i < range->to; i++) {
     back += ref[i] < end ? 1 : 0;
-    least = ref[i] < least ? ref[i] : least;
+    least = MIN_OF(ref[i], least);
   }
   f->back_edges += back;
   if (least < f->record_below) {
@@ -207,10 +207,8 @@ static bool bfs_add(struct frontier *f, uint32_t node) {
     if (!make_room(f))
       return false;
   uint64_t open = f->queue.tail - f->expanded + f->done.n;
-  if (depth > stats->depth)
-    stats->depth = depth;
-  if (open > stats->peak.open)
-    stats->peak.open = open;
+  stats->depth = MAX_OF(stats->depth, depth);
+  stats->peak.open = MAX_OF(stats->peak.open, open);
   return true;
 }
 
@@ -269,8 +267,7 @@ static bool bfs_settled(struct frontier *f, const struct open_range *range) {
   if (sheds(f))
     f->config.store_kind->shed(f->config.store, f->queue.head);
   uint64_t waiting = f->queue.tail - f->expanded; /* without a tree, only these are open */
-  if (waiting > f->config.stats->peak.open)
-    f->config.stats->peak.open = waiting;
+  f->config.stats->peak.open = MAX_OF(f->config.stats->peak.open, waiting);
   return close_done(f) && fine && advance(f);
 }
 
@@ -456,7 +453,7 @@ static bool serialize_levels(struct frontier *f, struct sink *sink) {
 static bool bfs_serialize(struct frontier *f, struct sink *sink) {
   uint64_t *const number[] = {&f->expanded,   &f->level_end, &f->levels,
                               &f->back_edges, &f->longest,   &f->record_below};
-  for (uint32_t i = 0; i < sizeof number / sizeof *number; i++)
+  for (uint32_t i = 0; i < COUNT_OF(number); i++)
     sink_pass(sink, number[i], sizeof *number[i]);
   sink_pass(sink, &f->any_back_edge, sizeof f->any_back_edge);
   f->root_done = true;
@@ -491,7 +488,7 @@ static void bfs_report(const struct frontier *f, struct search_stats *stats) {
     uint64_t end = i + 1 < f->levels    ? f->first[i + 1]
                    : i + 1 == f->levels ? f->level_end
                                         : found;
-    widest = end - begin > widest ? end - begin : widest;
+    widest = MAX_OF(end - begin, widest);
   }
   stats->level.widest = widest;
   if (f->levels >= 2) {

@@ -108,10 +108,8 @@ static bool enter(struct frontier *f, const struct ts_edge *edge, uint64_t ref) 
   if (f->top.number == STORE_NONE)
     return true;
   uint64_t frames = frames_of_states(f), open = frames + f->added.n - f->n_started;
-  if (f->top.depth > stats->depth)
-    stats->depth = f->top.depth;
-  if (open > stats->peak.open)
-    stats->peak.open = open;
+  stats->depth = MAX_OF(stats->depth, f->top.depth);
+  stats->peak.open = MAX_OF(stats->peak.open, open);
   if (f->node != TDTREE_NONE && frames > stats->peak.stack)
     stats->peak.stack = frames;
   return true;
@@ -136,7 +134,7 @@ static struct frontier *dfs_open(const struct frontier_config *config) {
   bool fine = stack_open(&f->stack, &stack) &&
               frontier_rows_open(&f->batches[0], config, capacity) &&
               frontier_rows_open(&f->batches[1], config, capacity) &&
-              frontier_rows_open(&f->taken, config, capacity < TAKEN ? capacity : TAKEN);
+              frontier_rows_open(&f->taken, config, MIN_OF(capacity, TAKEN));
   set_has_parents(f, config->uses_parents);
   f->top.row = f->stack.row;
   if (fine && !config->skips_root)

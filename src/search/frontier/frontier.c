@@ -41,8 +41,7 @@ static const struct interface_function functions[] = {
 };
 
 const char *frontier_broken(const struct frontier_kind *kind) {
-  return interface_mismatch(kind, kind->traits, functions,
-                            sizeof functions / sizeof *functions);
+  return interface_mismatch(kind, kind->traits, functions, COUNT_OF(functions));
 }
 
 const struct frontier_kind *frontier_by_name(const char *name) {

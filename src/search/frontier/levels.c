@@ -154,8 +154,7 @@ static void enter_level(struct frontier *f) {
   f->level[f->n_levels++] = (struct level){.begin = begin, .head = begin};
   f->next_begin = items->n;
   f->fired = begin;
-  if (f->n_levels > f->config.stats->peak.stack)
-    f->config.stats->peak.stack = f->n_levels;
+  f->config.stats->peak.stack = MAX_OF(f->config.stats->peak.stack, f->n_levels);
 }
 
 /* Pops the top level, which is finished and has no open successors. */
@@ -173,10 +172,8 @@ static bool append(struct frontier *f, uint32_t node) {
   if (!reserve_level(f) || !node_list_add(&f->items, node))
     return false;
   f->open++;
-  if (f->open > stats->peak.open)
-    stats->peak.open = f->open;
-  if (depth > stats->depth)
-    stats->depth = depth;
+  stats->peak.open = MAX_OF(stats->peak.open, f->open);
+  stats->depth = MAX_OF(stats->depth, depth);
   return true;
 }
 
@@ -333,7 +330,7 @@ bool levels_can_save(const struct frontier *f) {
 bool levels_serialize(struct frontier *f, struct sink *sink) {
   void *level = f->level;
   uint64_t *const number[] = {&f->n_levels, &f->next_begin, &f->fired, &f->open};
-  for (uint32_t i = 0; i < sizeof number / sizeof *number; i++)
+  for (uint32_t i = 0; i < COUNT_OF(number); i++)
     sink_pass(sink, number[i], sizeof *number[i]);
   f->root_done = true;
   f->hot = TDTREE_NONE;

@@ -90,10 +90,8 @@ static bool enter(struct frontier *f, uint32_t node, const uint8_t *row, uint32_
   uint64_t depth = tdtree_at(f->config.tree, node)->depth;
   if (!add(f, node, row, length))
     return false;
-  if (n_open(f) > stats->peak.open)
-    stats->peak.open = n_open(f);
-  if (depth > stats->depth)
-    stats->depth = depth;
+  stats->peak.open = MAX_OF(stats->peak.open, n_open(f));
+  stats->depth = MAX_OF(stats->depth, depth);
   return true;
 }
 

@@ -87,8 +87,7 @@ static struct queue_block *new_block(struct queue *q) {
   while (bytes > QUEUE_MAX_BLOCK ||
          (bytes >= 2 * QUEUE_MIN_BLOCK && bytes > budget_limit(q->budget) / QUEUE_BLOCK_PART))
     bytes /= 2;
-  if (bytes < sizeof *block + q->item_bytes)
-    bytes = sizeof *block + q->item_bytes;
+  bytes = MAX_OF(bytes, sizeof *block + q->item_bytes);
   q->spare = NULL;
   if (!block) {
     bytes = (bytes + 4095) / 4096 * 4096;
@@ -152,7 +151,7 @@ static uint8_t *take_from_later_blocks(struct queue *q, uint8_t *to, const uint8
     struct queue_block *second = q->first->next;
     const uint8_t *from = items_of(second) + q->second_read;
     const uint8_t *end = second == q->last ? q->write : second->end;
-    const size_t n = bits_min((uint64_t)(end - from), (size_t)(limit - to));
+    const size_t n = MIN_OF((uint64_t)(end - from), (size_t)(limit - to));
     memcpy(to, from, n);
     to += n;
     q->second_read += n;
@@ -171,7 +170,7 @@ static void refill(struct queue *q) {
   size_t n = (size_t)(q->first->end - q->read);
   q->read = memmove(to, q->read, n);
   to += n;
-  n = bits_min(q->file.size - q->file_read, (size_t)(limit - to));
+  n = MIN_OF(q->file.size - q->file_read, (size_t)(limit - to));
   disk_read(&q->file, q->file_read, to, n);
   disk_discard(&q->file, q->file_read += n);
   q->first->end = take_from_later_blocks(q, to + n, limit);

@@ -64,7 +64,7 @@ static bool sampler_open(struct sampler *p, const struct ts *ts, struct budget *
   *p = (struct sampler){.ts = ts,
                         .aside_capacity = aside,
                         .n_slots = shape->n_slots,
-                        .capacity = capacity < 256 ? 256 : capacity,
+                        .capacity = MAX_OF(capacity, 256),
                         .random = UINT64_C(0x9E3779B97F4A7C15),
                         .budget = budget};
   p->bytes = table + slots * sizeof *p->range + aside * (sizeof(uint32_t) + stride) + stride +
@@ -112,8 +112,8 @@ static void record_edge(struct sampler *p, const uint8_t *from, const uint8_t *t
     int64_t a = ts_value(slot, from), b = ts_value(slot, to);
     rises[i] = (int8_t)((b > a) - (b < a));
     struct range *range = &p->range[i];
-    range->least = b < range->least ? b : range->least;
-    range->most = b > range->most ? b : range->most;
+    range->least = MIN_OF(b, range->least);
+    range->most = MAX_OF(b, range->most);
   }
   p->n++;
 }

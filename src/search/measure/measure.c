@@ -1,6 +1,8 @@
 /* measure.c - builds measures and evaluates them on states. See measure.h. */
 #include "search/measure/measure.h"
 
+#include "base/bits.h"
+
 static uint8_t bits_for(uint64_t most) {
   return (uint8_t)(most == 0 ? 0 : 64 - __builtin_clzll(most));
 }
@@ -52,7 +54,7 @@ uint64_t measure_of(const struct measure *m, const uint8_t *state, uint32_t leng
                         : ts_value(&m->ts->shape->slot[part->slot], state);
     uint64_t most = UINT64_MAX >> (64 - part->bits);
     uint64_t above = value < part->least ? 0 : (uint64_t)value - (uint64_t)part->least;
-    above = above > most ? most : above;
+    above = MIN_OF(most, above);
     key =
         (part->bits == 64 ? 0 : key << part->bits) | (part->descending ? most - above : above);
   }

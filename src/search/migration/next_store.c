@@ -40,7 +40,7 @@ static bool can_follow(const struct search *s, const struct store_kind *kind) {
 /* The target of the first permitted route from the current store, or NULL. */
 static const struct store_kind *usual_next(const struct search *s) {
   const struct search_store_options *o = &s->options->store;
-  for (uint32_t i = 0; i < sizeof routes / sizeof *routes; i++) {
+  for (uint32_t i = 0; i < COUNT_OF(routes); i++) {
     if (strcmp(routes[i].from, s->store_kind->name) != 0)
       continue;
     const struct store_kind *to = store_by_name(routes[i].to);
@@ -72,7 +72,7 @@ void search_schedule_check(struct search *s) {
       budget_limit(s->budget) / CHECK_SHARE / (ts_stride(s->shape) + STATE_OVERHEAD);
   const uint64_t step = fit < CHECK_STATES ? fit + 1 : CHECK_STATES;
   const uint64_t next = stored - stored % step + step;
-  s->migration.check_at = next < s->migration.at ? next : s->migration.at;
+  s->migration.check_at = MIN_OF(next, s->migration.at);
 }
 
 void search_plan_migration(struct search *s) {

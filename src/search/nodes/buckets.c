@@ -34,7 +34,7 @@ static bool ensure_capacity(struct buckets *b, uint32_t node) {
 }
 
 static int32_t clamp(int32_t n, int32_t least, int32_t most) {
-  return n < least ? least : n > most ? most : n;
+  return n < least ? least : MIN_OF(most, n);
 }
 
 /* Key 0 has the middle list. */

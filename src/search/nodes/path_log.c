@@ -40,7 +40,7 @@ static bool append(struct path_log *log, const uint8_t *bytes, size_t n) {
 
 static void read_bytes(const struct path_log *log, uint64_t position, uint8_t *to, size_t n) {
   const uint64_t size = log->file.size;
-  const size_t in_file = position < size ? bits_min(size - position, n) : 0;
+  const size_t in_file = position < size ? MIN_OF(size - position, n) : 0;
   disk_read(&log->file, position, to, in_file);
   if (n > in_file)
     memcpy(to + in_file, log->tail + (position + in_file - size), n - in_file);
@@ -60,7 +60,7 @@ bool path_log_add(struct path_log *log, struct path_log_entry entry) {
 struct path_log_entry path_log_get(const struct path_log *log, uint64_t position) {
   uint8_t bytes[MAX_ENTRY + 3] = {0}; /* the zeros end all numbers of a damaged entry */
   if (position < path_log_end(log))
-    read_bytes(log, position, bytes, bits_min(path_log_end(log) - position, MAX_ENTRY));
+    read_bytes(log, position, bytes, MIN_OF(path_log_end(log) - position, MAX_ENTRY));
   else
     disk_note_damage(log->file.disk);
   struct path_log_entry entry;
@@ -80,7 +80,7 @@ bool path_log_serialize(struct path_log *log, struct sink *sink) {
   sink_section(sink, "path log");
   sink_pass_number(sink, &size);
   for (uint64_t at = 0; at < size && sink_is_ok(sink); at += sizeof page) {
-    const size_t n = bits_min(size - at, sizeof page);
+    const size_t n = MIN_OF(size - at, sizeof page);
     if (!sink_is_reading(sink))
       read_bytes(log, at, page, n);
     if (log->file.disk->has_lost_data)

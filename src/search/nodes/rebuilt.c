@@ -108,7 +108,7 @@ static struct store *rebuilt_open(const struct store_config *config) {
       budget_limit(budget) / CACHE_SHARE / (sizeof(struct cached) + s->stride) + 1;
   s->n_entries = asked->cached == STORE_NO_CACHE ? 1 : asked->cached;
   if (s->n_entries == 0)
-    s->n_entries = fit < CACHED ? fit : CACHED;
+    s->n_entries = MIN_OF(fit, CACHED);
   vectors_init(&s->full, pack, budget);
   segments_init(&s->anchors, budget, BUDGET_STORE, pack_bytes(pack) + 1, 1024);
   extra_init(&s->extra, budget, config->bits);
@@ -341,7 +341,7 @@ static bool rebuilt_remove(struct store_work *work, uint64_t ref, uint64_t hash)
 
 bool rebuilt_memory_is_low(const struct tdtree *tree) {
   const struct store *s = tree->work->store;
-  const uint64_t most = s->left < s->reserve ? s->left : s->reserve;
+  const uint64_t most = MIN_OF(s->left, s->reserve);
   return s->full.n > 0 && budget_left(s->budget) < most / 4;
 }
 
@@ -393,7 +393,7 @@ static uint64_t n_anchors(const struct store *s, uint64_t nodes) {
 }
 
 static uint64_t n_refs(const struct store *s, uint64_t nodes) {
-  return 2 * (nodes > s->full.n ? nodes : s->full.n);
+  return 2 * MAX_OF(nodes, s->full.n);
 }
 
 static void rebuilt_save(const struct store *s, struct sink *sink) {

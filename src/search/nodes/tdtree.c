@@ -169,8 +169,7 @@ uint32_t tdtree_add(struct tdtree *tree, uint32_t pred, struct ts_event event, u
     pack_row(tree->pack, row, length, (uint8_t *)(at + 1));
   tree->n++;
   tree->pinned++;
-  if (tree->n > tree->peak)
-    tree->peak = tree->n;
+  tree->peak = MAX_OF(tree->peak, tree->n);
   return node;
 }
 
@@ -270,10 +269,10 @@ bool tdtree_serialize(struct tdtree *tree, struct sink *sink) {
   sink_pass(sink, &made, sizeof made);
   sink_pass(sink, &has_group, sizeof has_group);
   uint32_t *const number[] = {&tree->first, &tree->last, &tree->current, &tree->min_free};
-  for (uint32_t i = 0; i < sizeof number / sizeof *number; i++)
+  for (uint32_t i = 0; i < COUNT_OF(number); i++)
     sink_pass(sink, number[i], sizeof *number[i]);
   uint64_t *const count[] = {&tree->n, &tree->peak, &tree->pinned};
-  for (uint32_t i = 0; i < sizeof count / sizeof *count; i++)
+  for (uint32_t i = 0; i < COUNT_OF(count); i++)
     sink_pass(sink, count[i], sizeof *count[i]);
   if (!sink_is_reading(sink)) {
     segments_save(&tree->nodes, sink, made);

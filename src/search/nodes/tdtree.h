@@ -73,7 +73,7 @@ static inline void tdtree_set_position(struct tdtree_node *at, uint64_t position
 /* Adds to one of a node's counters, saturating at 255. */
 static inline void tdtree_count(uint8_t *counter, uint32_t n) {
   uint32_t most = 255u - *counter;
-  *counter = (uint8_t)(*counter + (n < most ? n : most));
+  *counter = (uint8_t)(*counter + MIN_OF(n, most));
 }
 
 /* Optional callbacks of the forgetting method: an event led to a stored state; a node was

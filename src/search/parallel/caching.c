@@ -53,7 +53,7 @@ void caching_set_capacity(struct partition *p) {
   if (p->search.tree->max_stored < p->at.capacity) /* the tree has found that memory is short */
     p->at.max_capacity = p->search.tree->max_stored;
   const uint64_t share = share_of_size(p);
-  p->at.capacity = share < p->at.max_capacity ? share : p->at.max_capacity;
+  p->at.capacity = MIN_OF(share, p->at.max_capacity);
   tree_set_capacity(&p->search, p->at.capacity);
 }
 

@@ -66,7 +66,7 @@ static bool spreads(const struct choice *c, uint32_t from, uint32_t to, double a
   for (uint32_t i = from; i < to; i++) {
     const uint32_t load =
         ++c->load[wire_owner(c->team, c->sample.rows + i * c->sample.stride, 0)];
-    max_load = load > max_load ? load : max_load;
+    max_load = MAX_OF(load, max_load);
   }
   const double mean = (double)(to - from) / n;
   return max_load <=

@@ -41,9 +41,9 @@ static uint64_t memory_left(const struct search *s) {
   const uint64_t nominal = budget_left_nominal(budget);
   const uint64_t real = budget_left(budget) + budget_used(budget, BUDGET_CODE);
   const uint64_t left = s->options->parallel.lent_bytes +
-                        (nominal > 0 ? smaller(nominal, real) : budget_left(budget));
+                        (nominal > 0 ? MIN_OF(nominal, real) : budget_left(budget));
   const uint64_t own = s->options->parallel.own_bytes;
-  return own > 0 ? smaller(left, own) : left;
+  return own > 0 ? MIN_OF(left, own) : left;
 }
 
 /* Chooses the sizes of the boxes and of the ring of waiters, which takes about as much memory
@@ -57,10 +57,10 @@ static void choose_sizes(struct team *t) {
   const uint64_t smallest = WIRE_HEAD + 2 * wire_row_bytes(t);
   const uint64_t most_local =
       t->transport.ranks == NULL ? n : transport_first_of(&t->transport, 1);
-  const uint64_t round = larger(smaller(ROUND_MAX, ROUND_ALL / most_local), ROUND_MIN);
-  uint64_t capacity = smaller(larger(round / n, BOX_BYTES), max / n);
+  const uint64_t round = MAX_OF(MIN_OF(ROUND_MAX, ROUND_ALL / most_local), ROUND_MIN);
+  uint64_t capacity = MIN_OF(MAX_OF(round / n, BOX_BYTES), max / n);
   capacity = options->parallel.box_bytes > 0 ? options->parallel.box_bytes : capacity;
-  t->at.box_bytes = larger(capacity, smallest);
+  t->at.box_bytes = MAX_OF(capacity, smallest);
   t->at.next_cycle_check = CYCLE_CHECK_GROWTH;
   if (options->reduce.kind != NULL || t->keeps_nodes)
     t->at.window = UINT64_C(1) << bits_for(2 + n * t->at.box_bytes / waiting_bytes(t));
@@ -107,9 +107,9 @@ static void open_in_wave(void *context, uint32_t i) {
 static bool open_in_waves(struct team *t) {
   const struct search_options *options = t->whole.options;
   const bool is_serial = options->reduce.kind == NULL;
-  const uint64_t size = is_serial ? 1 : smaller(pool_size(t->transport.pool), machine_cpus(""));
+  const uint64_t size = is_serial ? 1 : MIN_OF(pool_size(t->transport.pool), machine_cpus(""));
   for (struct wave wave = {t, 0, 0}; wave.from < t->transport.n_local; wave.from = wave.to) {
-    wave.to = (uint32_t)smaller(wave.from + size, t->transport.n_local);
+    wave.to = (uint32_t)MIN_OF(wave.from + size, t->transport.n_local);
     if (partition_is_too_late(t, wave.from))
       return false;
     for (uint32_t i = wave.from; i < wave.to; i++)
@@ -207,9 +207,9 @@ static struct round_orders orders_of(const struct team *t, bool begins_level) {
   orders.collects = (sum->flags & STATUS_TIGHT) || (size > 0 && sum->nodes > size / 2);
   orders.expands = !orders.collects || sum->unrefs <= sum->nodes / COLLECT_PART;
   if (size > 0)
-    orders.visits = t->transport.n + (size - smaller(size, sum->nodes)) / CACHE_PART;
+    orders.visits = t->transport.n + (size - MIN_OF(size, sum->nodes)) / CACHE_PART;
   if (max > 0)
-    orders.visits = smaller(orders.visits, max - smaller(max, sum->visited));
+    orders.visits = MIN_OF(orders.visits, max - MIN_OF(max, sum->visited));
   return orders;
 }
 
@@ -230,7 +230,7 @@ static void make_round(struct team *t, bool begins_level) {
     team_each(t, round_store, 0);
   }
   team_round(t, takes_turns ? round_expand : round_search,
-             smaller(work, t->transport.n * t->at.box_bytes / 32 * t->transport.n));
+             MIN_OF(work, t->transport.n * t->at.box_bytes / 32 * t->transport.n));
   if (begins_level)
     t->level_end[t->n_ends++] = sum->level_end;
   if (sum->refuted != 0)

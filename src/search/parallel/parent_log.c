@@ -47,7 +47,7 @@ static bool reserve(struct parent_log *l, uint32_t states) {
 static inline uint8_t *put_step(uint8_t *at, struct parent_link step, bool follows,
                                 uint64_t ahead) {
   const bool is_near = follows && ahead < ESCAPE;
-  *at++ = (uint8_t)((is_near ? ahead : ESCAPE) << 4 | (step.nth < ESCAPE ? step.nth : ESCAPE));
+  *at++ = (uint8_t)((is_near ? ahead : ESCAPE) << 4 | MIN_OF(step.nth, ESCAPE));
   if (!follows)
     at = varint_put(varint_put(at, 2 * (uint64_t)step.partition + 1), step.parent + 1);
   else if (!is_near)

@@ -87,7 +87,7 @@ static struct search_options options_of(struct partition *p) {
   assert(whole->visit == NULL || whole->summary != NULL);
   options.store.size = (whole->store.size + n - 1) / n;
   options.store.migrate_after = (whole->store.migrate_after + n - 1) / n;
-  options.disk.limit = whole->disk.limit > 0 ? larger(whole->disk.limit / n, 1) : 0;
+  options.disk.limit = whole->disk.limit > 0 ? MAX_OF(whole->disk.limit / n, 1) : 0;
   options.disk.parts = n;
   options.disk.cap = whole->disk.cap / p->team->transport.n_local;
   options.sorted = NULL;

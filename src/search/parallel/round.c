@@ -263,9 +263,9 @@ static bool fire_batch(struct partition *p, uint64_t end) {
        from = p->fired.batch.n)
     tag(p, &open, from, node, flags, &p->at.rest_nth);
   if (window > 0) /* one ticket stays free for a state that is fired again */
-    end = smaller(end, p->at.taken + window - 1 - (p->at.tail - p->at.head));
+    end = MIN_OF(end, p->at.taken + window - 1 - (p->at.tail - p->at.head));
   end =
-      smaller(end, p->at.taken + batch_size); /* bounds the loop if states have no successors */
+      MIN_OF(end, p->at.taken + batch_size); /* bounds the loop if states have no successors */
   while (p->fired.batch.n < batch_size &&
          ((p->at.taken < end && !is_late(&p->worker)) ||
           (p->at.is_partial && p->team->orders.expands)) &&

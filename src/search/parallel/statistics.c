@@ -50,7 +50,7 @@ static void add_usage(struct store_usage *sum, const struct store_usage *u, uint
   sum->kept_bits = sum->kept_bits == 0 || (u->kept_bits != 0 && u->kept_bits < sum->kept_bits)
                        ? u->kept_bits
                        : sum->kept_bits;
-  sum->set_bits = (uint32_t)larger(sum->set_bits, u->set_bits);
+  sum->set_bits = MAX_OF(sum->set_bits, u->set_bits);
   sum->table_bits += u->table_bits;
 }
 
@@ -59,7 +59,7 @@ static void add_disk(struct team *t, const struct disk *d) {
   struct disk *sum = &t->whole.disk;
   const char *folder = t->whole.options->disk.folder;
   sum->folder = folder != NULL ? folder : "the folder of another rank";
-  sum->limit = larger(sum->limit, d->limit * t->transport.n);
+  sum->limit = MAX_OF(sum->limit, d->limit * t->transport.n);
   sum->used += d->used;
   sum->peak += d->peak;
   disk_note_error(sum, d->error);
@@ -98,7 +98,7 @@ static void add(struct search_stats *sum, const struct search_stats *f, uint32_t
   sum->level.back_edges_known &= f->level.back_edges_known;
   sum->level.back_edges += f->level.back_edges;
   sum->level.longest_back_edge =
-      larger(sum->level.longest_back_edge, f->level.longest_back_edge);
+      MAX_OF(sum->level.longest_back_edge, f->level.longest_back_edge);
   add_por_stats(&sum->por, &f->por);
   add_usage(&sum->memory.store, &f->memory.store, n);
 }
@@ -122,7 +122,7 @@ static void count_levels(const struct team *t, struct search_stats *f) {
   f->level.known = !t->keeps_nodes;
   f->level.n = f->level.known ? n : 0;
   for (uint64_t i = 0; i < f->level.n; i++)
-    f->level.widest = larger(f->level.widest, width_of(t, i));
+    f->level.widest = MAX_OF(f->level.widest, width_of(t, i));
 }
 
 /* The weakest store of any partition stands for the whole: a lossy one replaces an exact one,
@@ -162,7 +162,7 @@ void stats_gather(struct team *t) {
     add(&sum, &report[i].stats, transport->n);
     w->found += report[i].found;
     w->lost += report[i].lost;
-    t->at.stats.largest = larger(t->at.stats.largest, report[i].stats.stored);
+    t->at.stats.largest = MAX_OF(t->at.stats.largest, report[i].stats.stored);
     note_store(t, &report[i]);
     add_disk(t, &report[i].disk);
     t->whole.result->seems_unbounded |= report[i].seems_unbounded != 0;

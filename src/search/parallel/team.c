@@ -35,7 +35,7 @@ static const double STATS_SECONDS = 0.1;
 static void observe_stored(struct partition *p) {
   const struct search *s = &p->search;
   const uint64_t end = p->worker.stats.stored;
-  const uint64_t n = smaller(end / 2, CODEC_SAMPLE / p->team->transport.n + 1);
+  const uint64_t n = MIN_OF(end / 2, CODEC_SAMPLE / p->team->transport.n + 1);
   uint8_t *row = rows_at(&p->arrived, 0);
   for (uint64_t id = end - n; id < end && (s->store_kind->has & STORE_ENCODES); id++)
     codec_observe(s->codec, row, s->store_kind->get(p->worker.store, id, row));
@@ -208,7 +208,7 @@ static void update_stats(struct team *t, uint64_t critical) {
   t->at.stats.work += sum->load;
   t->at.stats.critical += critical;
   /* The number of open states peaks between the two halves of a round. */
-  t->at.peak_open = larger(t->at.peak_open, sum->found - sum->visited + sum->expanded);
+  t->at.peak_open = MAX_OF(t->at.peak_open, sum->found - sum->visited + sum->expanded);
   f->stored = sum->stored;
   f->visited = sum->visited;
   f->events = sum->events;
@@ -216,8 +216,8 @@ static void update_stats(struct team *t, uint64_t critical) {
   f->inner.iterations = sum->iterations;
   f->open = sum->found - sum->level_end + sum->left;
   f->depth = t->at.levels - (t->at.levels > 0 ? 1 : 0);
-  t->at.peak_stored = larger(t->at.peak_stored, sum->stored);
-  t->at.peak_nodes = larger(t->at.peak_nodes, sum->nodes);
+  t->at.peak_stored = MAX_OF(t->at.peak_stored, sum->stored);
+  t->at.peak_nodes = MAX_OF(t->at.peak_nodes, sum->nodes);
   t->worker.clock.work = sum->work / search_lanes(&t->whole.options->parallel);
   note_migrations(t);
 }
@@ -244,7 +244,7 @@ static void describe_rank(struct team *t) {
 static void charge_host(struct team *t) {
   struct budget *budget = t->whole.budget;
   budget_return(budget, BUDGET_OTHER, t->host_bytes);
-  t->host_bytes = smaller(t->sum.host_bytes, budget_left(budget));
+  t->host_bytes = MIN_OF(t->sum.host_bytes, budget_left(budget));
   if (!budget_claim(budget, BUDGET_OTHER, t->host_bytes))
     t->host_bytes = 0;
 }
@@ -264,7 +264,7 @@ static void tally(struct team *t) {
   t->sum = (struct status){0};
   for (uint32_t i = 0; i < transport->n; i++) {
     add(&t->sum, &t->status[i]);
-    critical = larger(critical, t->status[i].load);
+    critical = MAX_OF(critical, t->status[i].load);
     if (t->status[i].limit == SEARCH_STEP_LIMIT && t->whole.result->limit == SEARCH_NO_LIMIT)
       t->whole.result->limit_fault = t->status[i].limit_fault;
     if (t->status[i].limit != SEARCH_NO_LIMIT)
@@ -353,7 +353,7 @@ static void housekeeping(struct team *t) {
       w->clock.work >= w->clock.next || t->at.stats.rounds % 64 == 0 || t->sum.pending > 0;
   if (is_time) {
     /* A round may have expanded a whole level, whose successors have yet to arrive. */
-    w->stats.open = larger(w->stats.open, t->sum.expanded);
+    w->stats.open = MAX_OF(w->stats.open, t->sum.expanded);
     worker_check_limits(w);
     await_memory(t);
     choose_halves_if_due(t);

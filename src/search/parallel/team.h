@@ -192,14 +192,6 @@ struct partition {
   bool has_news, is_open;
 };
 
-static inline uint64_t smaller(uint64_t a, uint64_t b) {
-  return a < b ? a : b;
-}
-
-static inline uint64_t larger(uint64_t a, uint64_t b) {
-  return a > b ? a : b;
-}
-
 /* team.c */
 
 typedef void team_job(struct partition *);

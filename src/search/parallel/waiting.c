@@ -84,7 +84,7 @@ static unsigned enter(struct partition *p, const struct open *open, uint32_t fro
 }
 
 static uint8_t cut_to_byte(uint64_t n) {
-  return (uint8_t)smaller(n, UINT8_MAX);
+  return (uint8_t)MIN_OF(n, UINT8_MAX);
 }
 
 /* If a set was chosen, `outcome` is POR_REDUCED plus its strategy. The waiter keeps that, in

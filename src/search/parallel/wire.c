@@ -252,7 +252,7 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
   struct rows *rows = &p->arrived;
   const size_t stride = rows->batch.stride;
   const uint32_t full = rows->batch.capacity - 1, soon = rows->batch.n + PREFETCHED;
-  const uint32_t max = soon < full ? soon : full;
+  const uint32_t max = MIN_OF(soon, full);
   const uint8_t *at = in->at, *const end = in->end;
   const uint64_t newest = in->newest;
   uint32_t i = rows->batch.n;

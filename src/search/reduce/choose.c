@@ -418,7 +418,7 @@ static enum try_result fire_and_reduce(struct worker *w, const struct open *open
     enum try_result one = cached == NULL
                               ? try_strategy(w, open, &expansion, strategy, &which)
                               : try_cached(w, open, &expansion, strategy, cached, &which);
-    result = one > result ? one : result;
+    result = MAX_OF(one, result);
     *note = 1 + g * POR_SETS_EACH + which;
     if (one == TRY_ACCEPTED)
       break;

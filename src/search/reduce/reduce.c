@@ -30,6 +30,5 @@ static const struct interface_function functions[] = {
 };
 
 const char *reduction_broken(const struct reduction_kind *kind) {
-  return interface_mismatch(kind, kind->traits, functions,
-                            sizeof functions / sizeof *functions);
+  return interface_mismatch(kind, kind->traits, functions, COUNT_OF(functions));
 }

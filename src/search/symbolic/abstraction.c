@@ -66,7 +66,7 @@ static void open_counter(struct abstraction *a, uint32_t cell) {
   const int64_t cut[] = {
       0, 1, a->initial[cell], a->initial[cell] + INT64_C(1), s->is_signed ? -end : 0, end};
   a->cell[cell].counter = ARENA_NEW(a->arena, struct abstract_counter);
-  for (size_t i = 0; i < sizeof cut / sizeof *cut; i++)
+  for (size_t i = 0; i < COUNT_OF(cut); i++)
     abstraction_add_cut(a, cell, cut[i]);
 }
 
@@ -88,7 +88,7 @@ static void update_counter(struct abstraction *a, uint32_t cell, bool is_wanted)
 static bool update_buffer(struct abstraction *a, struct abstract_buffer *b,
                           enum buffer_kept kept) {
   const struct ts_channel *channel = b->channel;
-  kept = b->needed > kept ? b->needed : kept;
+  kept = MAX_OF(b->needed, kept);
   kept = kept == KEEPS_FRONT && channel->capacity == 1 ? KEEPS_ALL : kept;
   a->n_buffers += kept != KEEPS_ALL ? 1 : 0;
   if (kept == b->kept)

@@ -43,7 +43,7 @@ struct audit {
 
 static bool spend(struct audit *a) {
   const uint64_t cells = oracle_cost(&a->space->oracle);
-  a->cells_left -= cells < a->cells_left ? cells : a->cells_left;
+  a->cells_left -= MIN_OF(cells, a->cells_left);
   return a->cells_left > 0;
 }
 
@@ -149,8 +149,8 @@ enum dd_status symbolic_audit_coarse(struct space *s, const bool *holds,
 
 void symbolic_sample(struct space *s) {
   const uint64_t affordable = 1 + PROFILE_CELLS / stepper_cells(s->learner.stepper);
-  const uint64_t n = affordable < PROFILE_STATES ? affordable : PROFILE_STATES;
-  const uint64_t states = s->count.states < UINT64_MAX / 4 ? s->count.states : UINT64_MAX / 4;
+  const uint64_t n = MIN_OF(affordable, PROFILE_STATES);
+  const uint64_t states = MIN_OF(s->count.states, UINT64_MAX / 4);
   uint64_t random = 0;
   for (uint64_t i = 0; i < n && s->reached != DD_EMPTY; i++) {
     set_draw(&s->d, s->reached, &random, s->state);

@@ -85,8 +85,8 @@ static bool note_steps(struct change_graph *c, dd from, dd to, dd relation) {
       return stamp != 0;
     dd_spend(d, 1);
   }
-  const uint64_t of_sets = bits_min(dd_level(d, DD_SET, from), dd_level(d, DD_SET, to));
-  const uint32_t level = (uint32_t)bits_min(of_sets, dd_level(d, DD_RELATION, relation));
+  const uint64_t of_sets = MIN_OF(dd_level(d, DD_SET, from), dd_level(d, DD_SET, to));
+  const uint32_t level = (uint32_t)MIN_OF(of_sets, dd_level(d, DD_RELATION, relation));
   const bool has_step = note_level(c, level, from, to, relation);
   dd_remember(d, from | DD_TAG, to | DD_TAG, relation | DD_TAG, has_step ? c->stamp : 0);
   return has_step;

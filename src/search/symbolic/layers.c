@@ -158,7 +158,7 @@ static uint64_t swap_node(struct layers *s, uint32_t bits, const struct dd_edge 
   for (uint32_t i = 0; i < n; i++) {
     at[i] = below->first.at[edge[i].child];
     end[i] = below->first.at[edge[i].child + 1];
-    next = grandchild[at[i]].value < next ? grandchild[at[i]].value : next;
+    next = MIN_OF(grandchild[at[i]].value, next);
   }
   while (next != INT64_MAX) {
     const int32_t value = (int32_t)next;

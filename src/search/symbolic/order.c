@@ -144,7 +144,7 @@ static uint32_t *by_force(struct graph *g) {
     const int64_t span = total_span(g, cell);
     if (span < least)
       memcpy(best, cell, g->n * sizeof *cell);
-    least = span < least ? span : least;
+    least = MIN_OF(span, least);
   }
   return best;
 }
@@ -239,7 +239,7 @@ static bool sift_cell(struct sifter *s, uint32_t c) {
     s->cut[i] = i <= best ? s->cut[i] + s->above[i] : s->cut[i - 1] + s->below[i - 1];
   memmove(s->cell + best + 1, s->cell + best, (g->n - 1 - best) * sizeof *s->cell);
   s->cell[best] = c;
-  for (uint32_t i = best < was ? best : was; i <= best || i <= was; i++)
+  for (uint32_t i = MIN_OF(best, was); i <= best || i <= was; i++)
     g->position[s->cell[i]] = i;
   return best != was;
 }

@@ -12,7 +12,7 @@ static uint64_t key_of(const struct claim *c, enum search_fairness fairness, boo
                             c->n_atoms,
                             c->ignores_finite_runs};
   uint64_t key = c->n_states;
-  for (size_t i = 0; i < sizeof facts / sizeof *facts; i++)
+  for (size_t i = 0; i < COUNT_OF(facts); i++)
     key = hash_chain(key, facts[i]);
   for (const struct claim_edge *e = c->edge; e < c->edge + c->first[c->n_states]; e++) {
     key = hash_chain(hash_chain(key, (uint64_t)e->from << 32 | e->to), e->marks);

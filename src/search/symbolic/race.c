@@ -172,7 +172,7 @@ static enum dd_status search(struct racer *x) {
     return status;
   while (x->run.counted >= ranking_lap(x))
     x->laps.score[x->laps.n++] = s->count.log2;
-  r->lap = lap > r->lap ? lap : r->lap;
+  r->lap = MAX_OF(lap, r->lap);
   const bool has_led = x->run.counted >= lap && x == ranking_favourite(r);
   if (has_led || space_is_complete(s) || s->learner.has_new_fault)
     x->state = RACER_PRESENTING;
@@ -320,7 +320,7 @@ void race_give_core(struct racer *x, uint64_t time) {
     x->is_spare = x->rank.class == RANK_SPARE;
   }
   x->step = STEP_RUNNING;
-  x->time = time > x->time ? time : x->time;
+  x->time = MAX_OF(time, x->time);
 }
 
 void race_step(struct racer *x) {

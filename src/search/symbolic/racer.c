@@ -53,7 +53,7 @@ static void charge(struct racer *x) {
   x->run.charged += work;
   x->work += work;
   x->time = (runs_alone(x) ? report->work : x->time) + work;
-  report->work = x->time > report->work ? x->time : report->work;
+  report->work = MAX_OF(x->time, report->work);
 }
 
 enum dd_status racer_lock(struct racer *x, enum dd_status status) {
@@ -267,7 +267,7 @@ enum dd_status racer_saturate(struct racer *x, uint64_t limit) {
   const bool is_brief = symbolic_has_short_laps(x->race->options);
   const uint64_t until = s->d.work + (is_brief ? 1 + s->d.work / 32 : STEP_WORK);
   racer_unlock(x);
-  const enum dd_status status = racer_lock(x, space_continue(s, until < limit ? until : limit));
+  const enum dd_status status = racer_lock(x, space_continue(s, MIN_OF(until, limit)));
   const bool is_due =
       is_brief || space_is_complete(s) || s->learner.has_new_fault || s->d.work >= limit ||
       s->d.work - x->run.counted >= COUNT_FACTOR * (uint64_t)s->count.nodes + s->d.work / 64;

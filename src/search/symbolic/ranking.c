@@ -205,5 +205,5 @@ uint32_t ranking_count_ready(const struct race *r) {
   s.is_clearing = false; /* which is soon over */
   for (const struct racer *x = r->racer; x < r->racer + RACERS; x++)
     n += x->state != RACER_LEAVING && rank_of(x, &s).class <= RANK_SPARE ? 1 : 0;
-  return n < cores ? n : cores;
+  return MIN_OF(n, cores);
 }

@@ -102,7 +102,7 @@ void saving_save(const struct racer *x) {
   head->n_reorderings = x->run.n_reorderings;
   head->has_won = x == r->winner || x->run.had_won;
   head->may_have_error = x->state == RACER_PRESENTING || x->was_presenting || r->error_lap != 0;
-  head->n_laps = bits_min32(x->laps.n, MAX_LAPS);
+  head->n_laps = MIN_OF(x->laps.n, MAX_LAPS);
   memcpy(head->score, x->laps.score, sizeof head->score);
   record_blob_free(blob_of(x));
   *blob_of(x) = blob;

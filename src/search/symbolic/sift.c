@@ -65,7 +65,7 @@ static void add_support(struct sifter *s, const struct support *e) {
     if (level - s->top < s->height) {
       inside++;
     } else {
-      top = level < top ? level : top;
+      top = MIN_OF(level, top);
       end = level >= end ? level + 1 : end;
     }
   }

@@ -33,7 +33,7 @@ static int compare(const void *left, const void *right) {
 
 static int64_t combine(const struct weights *w, int64_t a, int64_t b) {
   if (w->is_largest)
-    return a > b ? a : b;
+    return MAX_OF(a, b);
   return a + b;
 }
 
@@ -121,7 +121,7 @@ static int32_t extreme(const struct weights *w, dd set, enum operation operation
        x++) {
     const int64_t own = weight_of(w, level, x->value) * (operation == LARGEST ? 1 : -1);
     const int64_t sum = combine(w, own, extreme(w, x->child, operation));
-    best = sum > best ? sum : best;
+    best = MAX_OF(sum, best);
   }
   return (int32_t)dd_remember(d, set, 0, w->key + operation, (uint32_t)narrow(w, best));
 }

@@ -92,7 +92,7 @@ static void call_waiter(struct symbolic *s) {
 static void update_statistics(struct symbolic *s) {
   struct symbolic_report *r = &s->race.report;
   const uint64_t bytes = budget_used_all(s->race.budget);
-  r->stats.sets.bytes = bytes > r->stats.sets.bytes ? bytes : r->stats.sets.bytes;
+  r->stats.sets.bytes = MAX_OF(bytes, r->stats.sets.bytes);
   clock_spend((r->work - r->stats.sets.work) * SYMBOLIC_WORK_COST);
   const double now = clock_now();
   r->stats.seconds += now - s->clocked;
@@ -245,7 +245,7 @@ void symbolic_set_cores(struct symbolic *s, uint32_t cores) {
   assert(cores >= 1);
   lock(s);
   r->cores = r->options->is_inline ? 1 : cores;
-  r->most_cores = r->cores > r->most_cores ? r->cores : r->most_cores;
+  r->most_cores = MAX_OF(r->cores, r->most_cores);
   thread_pool_reassign(&s->pool);
   unlock(s);
 }
@@ -254,7 +254,7 @@ uint32_t symbolic_wanted_cores(struct symbolic *s) {
   lock(s);
   const uint32_t ready = ranking_count_ready(&s->race), most = s->pool.max_workers;
   unlock(s);
-  return ready == 0 || most == 0 ? 1 : ready < most ? ready : most;
+  return ready == 0 || most == 0 ? 1 : MIN_OF(ready, most);
 }
 
 struct symbolic_cpu symbolic_cpu(struct symbolic *s) {
@@ -262,7 +262,7 @@ struct symbolic_cpu symbolic_cpu(struct symbolic *s) {
   lock(s);
   for (const struct racer *x = s->race.racer; x < s->race.racer + RACERS; x++) {
     cpu.all += x->cpu;
-    cpu.busiest = x->cpu > cpu.busiest ? x->cpu : cpu.busiest;
+    cpu.busiest = MAX_OF(x->cpu, cpu.busiest);
   }
   unlock(s);
   return cpu;
@@ -291,8 +291,8 @@ struct symbolic *symbolic_open(const struct ts *ts, const struct symbolic_option
                        n * (sizeof(struct symbolic_answer) + sizeof(uint64_t) +
                             sizeof(uint32_t) + sizeof(atomic_bool) + sizeof(bool)) +
                        2 * cells * sizeof(int32_t);
-  const size_t stack = THREAD_STACK_SMALL + options->stack_bytes +
-                       (cells < DD_MAX ? cells : DD_MAX) * STACK_PER_LEVEL;
+  const size_t stack =
+      THREAD_STACK_SMALL + options->stack_bytes + MIN_OF(cells, DD_MAX) * STACK_PER_LEVEL;
   struct symbolic *s = budget_alloc(budget, BUDGET_OTHER, bytes);
   if (s == NULL)
     return NULL;

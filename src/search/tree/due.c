@@ -29,7 +29,7 @@ static uint64_t most_before_graft(const struct worker *w) {
   const uint64_t limit = budget_limit(budget);
   const uint64_t usable = budget_used(budget, BUDGET_STORE) + budget_used(budget, BUDGET_OPEN) +
                           budget_used(budget, BUDGET_PARENTS) + budget_left(budget);
-  return limit - (limit / 4 < usable / 2 ? limit / 4 : usable / 2);
+  return limit - MIN_OF(limit / 4, usable / 2);
 }
 
 bool due_is_memory_low(const struct worker *w) {

@@ -128,8 +128,7 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   for (uint32_t i = from; i < to; i++)
     if (rows->answer[i] == STORE_NEW && !add_node(tree, rows, i, entry))
       return without_nodes(rows, i, to);
-  if (tree->nodes.n < tree->pruned_to)
-    tree->pruned_to = tree->nodes.n;
+  tree->pruned_to = MIN_OF(tree->pruned_to, tree->nodes.n);
   tree->worker->attention |= prune_is_due(tree) || needs_reserve(tree);
   return to;
 }
@@ -253,8 +252,7 @@ static void return_reserve(struct tree *tree) {
 /* Stops the growth of the store and releases the reserve for the tree and the order. */
 static void freeze_store_size(struct tree *tree, uint64_t states) {
   return_reserve(tree);
-  if (states < tree->max_stored)
-    tree->max_stored = states;
+  tree->max_stored = MIN_OF(tree->max_stored, states);
 }
 
 /* Without a cache size, a store from which nothing can be evicted may use up the memory. */
@@ -310,7 +308,7 @@ bool tree_free_memory(struct search *s) {
   const bool had_reserve = tree->reserve > 0;
   return_reserve(tree); /* listing the candidates may take memory */
   const uint64_t evicted = drop(tree, part);
-  freeze_store_size(tree, stored - (evicted < part ? evicted : part));
+  freeze_store_size(tree, stored - MIN_OF(evicted, part));
   return evicted > 0 || had_reserve;
 }
 
@@ -340,10 +338,6 @@ bool tree_resume(struct worker *w) {
   return resumed == FORGET_MORE;
 }
 
-static uint64_t smaller(uint64_t a, uint64_t b) {
-  return a < b ? a : b;
-}
-
 /* Estimates the distinct states among those that the store called new (`found`); there are at
  * least as many as the peak stored. The rest count as revisits, but no more than were evicted
  * or expanded.
@@ -358,11 +352,10 @@ static void estimate_distinct(const struct tree *tree, struct search_stats *stat
   f->once = tree_forgets_once(tree->worker) && f->uncounted == 0 && !f->caches;
   distinct -= f->dropped;
   if (f->states > f->dropped && !f->once)
-    distinct = smaller(distinct_count(tree->distinct), distinct);
-  f->reached = distinct > stats->peak.stored ? distinct : stats->peak.stored;
+    distinct = MIN_OF(distinct_count(tree->distinct), distinct);
+  f->reached = MAX_OF(distinct, stats->peak.stored);
   found -= f->dropped;
-  f->revisited =
-      smaller(smaller(found - smaller(f->reached, found), f->states), stats->visited);
+  f->revisited = MIN_OF(MIN_OF(found - MIN_OF(f->reached, found), f->states), stats->visited);
 }
 
 bool tree_too_many_visits(struct worker *w) {

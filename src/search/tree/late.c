@@ -76,7 +76,7 @@ static bool marked(const struct conversion *m, uint64_t id) {
 }
 
 static uint8_t saturating_sum(uint32_t a, uint32_t b) {
-  return (uint8_t)(a + b > 255 ? 255 : a + b);
+  return (uint8_t)MIN_OF(a + b, 255);
 }
 
 /* Completes the share of a state outside the tree and passes it to its parent, as cache.c

@@ -34,7 +34,7 @@ static uint64_t n_blocks(const struct encoded *e) {
 bool encoded_extend(struct encoded *e, uint32_t bytes) {
   const uint32_t held = e->n % ENCODED_BLOCK;
   uint64_t start = held == 0 ? end_of(e) : e->start;
-  bytes = bytes > e->bytes ? bytes : e->bytes;
+  bytes = MAX_OF(bytes, e->bytes);
   if (segments_next(&e->data, start) - start < (uint64_t)ENCODED_BLOCK * bytes)
     start = segments_next(&e->data, start);
   assert(segments_next(&e->data, start) - start >= (uint64_t)ENCODED_BLOCK * bytes);

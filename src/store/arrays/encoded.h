@@ -60,7 +60,7 @@ static inline struct codec_state encoded_at(const struct encoded *e, uint64_t i)
 /* Whether two encodings, perhaps of different ages, are of the same state. */
 static inline bool encoded_equal(struct codec_state a, struct codec_state b) {
   const struct codec_state longer = a.bytes > b.bytes ? a : b;
-  uint32_t i = a.bytes > b.bytes ? b.bytes : a.bytes;
+  uint32_t i = MIN_OF(b.bytes, a.bytes);
   if (!vectors_equal(a.at, b.at, i))
     return false;
   while (i < longer.bytes && longer.at[i] == 0)

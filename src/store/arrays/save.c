@@ -32,7 +32,7 @@ void segments_save(const struct segments *s, struct sink *sink, uint64_t n) {
   for (uint64_t i = 0, next; i < n && sink_is_ok(sink); i = next) {
     next = segments_next(s, i);
     bool made = segments_has(s, i);
-    uint64_t end = next < n ? next : n;
+    uint64_t end = MIN_OF(next, n);
     sink_put_number(sink, made);
     if (made)
       sink_put(sink, segments_at(s, i), (end - i) * s->item);
@@ -43,7 +43,7 @@ bool segments_load(struct segments *s, struct sink *sink, uint64_t n) {
   for (uint64_t i = 0, next; i < n && sink_is_ok(sink); i = next) {
     next = segments_next(s, i);
     bool made = sink_take_count(sink, 1) != 0;
-    uint64_t end = next < n ? next : n;
+    uint64_t end = MIN_OF(next, n);
     uint8_t *at = made ? segments_reserve(s, i) : NULL;
     if (made && !at)
       return false;

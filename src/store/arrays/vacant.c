@@ -79,7 +79,7 @@ static void mark(struct vacant *v, uint64_t id) {
     if (had_any)
       return;
   }
-  v->top = id + 1 > v->top ? id + 1 : v->top;
+  v->top = MAX_OF(id + 1, v->top);
 }
 
 static void unmark(struct vacant *v, uint64_t id) {

@@ -19,8 +19,7 @@ void vectors_init(struct vectors *v, const struct pack *pack, struct budget *bud
   if (v->fixed)
     segments_init(&v->data, budget, BUDGET_STORE, v->bytes, VECTORS_MIN_SEGMENT);
   else
-    segments_init(&v->data, budget, BUDGET_STORE, 1,
-                  most > VECTORS_MIN_SEGMENT ? most : VECTORS_MIN_SEGMENT);
+    segments_init(&v->data, budget, BUDGET_STORE, 1, MAX_OF(most, VECTORS_MIN_SEGMENT));
   segments_init(&v->offsets, budget, BUDGET_STORE, 8 + VECTORS_BLOCK * v->distance,
                 VECTORS_MIN_SEGMENT / VECTORS_BLOCK);
 }

@@ -133,8 +133,8 @@ static bool begin_block(struct backedges *b, uint32_t distance, uint32_t event) 
   if (i > 0) {
     uint32_t last_distance, last_event;
     needed_widths(&b->block[i - 1], &last_distance, &last_event);
-    distance = last_distance > distance ? last_distance : distance;
-    event = last_event > event ? last_event : event;
+    distance = MAX_OF(last_distance, distance);
+    event = MAX_OF(last_event, event);
   }
   b->block[i].rank = b->whole;
   return widen(b, &b->block[i], 0, distance, event);
@@ -149,8 +149,8 @@ static bool fit(struct backedges *b, uint64_t state, uint32_t n, struct backedge
   assert(distance <= BACKEDGES_MAX_BITS);
   if (distance <= block->distance_bits && event <= block->event_bits)
     return true;
-  distance = distance > block->distance_bits ? distance : block->distance_bits;
-  event = event > block->event_bits ? event : block->event_bits;
+  distance = MAX_OF(distance, block->distance_bits);
+  event = MAX_OF(event, block->event_bits);
   return widen(b, block, n, distance, event);
 }
 
@@ -177,7 +177,7 @@ void backedges_add(struct backedges *b, struct backedge edge, bool whole) {
 bool backedges_set(struct backedges *b, uint64_t state, struct backedge edge) {
   assert(state < b->n);
   uint64_t block = state / BACKEDGES_BLOCK, left = b->n - block * BACKEDGES_BLOCK;
-  uint32_t used = left < BACKEDGES_BLOCK ? (uint32_t)left : BACKEDGES_BLOCK;
+  uint32_t used = (uint32_t)MIN_OF(left, BACKEDGES_BLOCK);
   if (!fit(b, state, used, edge))
     return false;
   put(&b->block[block], state % BACKEDGES_BLOCK, code_of(state, edge.parent), edge.event);

@@ -163,7 +163,7 @@ uint32_t rebuild_state(struct rebuild *r, uint64_t state, uint8_t *row) {
     at = backedges_get(&b->edges, at).parent;
   uint32_t length = pack_unrow(b->pack, packed, here);
   while (left > 0) {
-    uint64_t piece = left < r->capacity ? left : r->capacity;
+    uint64_t piece = MIN_OF(left, r->capacity);
     at = ancestor(b, state, left - piece);
     for (uint64_t i = piece; i-- > 0;) {
       r->path[i] = at;

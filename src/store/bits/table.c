@@ -18,7 +18,7 @@ static uint64_t choose_bytes(const struct store_config *config) {
   if (config->states > 0 && config->available > 0) { /* a migration: up to 3/4 of the memory */
     uint64_t enough = config->states * LINE_BYTES + BASE_BYTES,
              most = config->available / 4 * 3;
-    return (most < enough ? most : enough) / LINE_BYTES * LINE_BYTES + LINE_BYTES;
+    return MIN_OF(most, enough) / LINE_BYTES * LINE_BYTES + LINE_BYTES;
   }
   uint64_t limit = budget_limit(config->budget), used = budget_used_all(config->budget);
   uint64_t bytes = config->size != 0 ? config->size : used < limit ? (limit - used) / 2 : 0;
@@ -33,7 +33,7 @@ static uint32_t choose_bits(const struct store_config *config, uint64_t table_bi
   if (config->states == 0)
     return STORE_DEFAULT_BITS;
   uint32_t best = store_best_bits(table_bits, 2 * config->states);
-  return best < MAX_AUTO_K ? best : MAX_AUTO_K;
+  return MIN_OF(best, MAX_AUTO_K);
 }
 
 static bool open_table(struct bits_table *t, const struct store_config *config, bool grows) {
@@ -104,7 +104,7 @@ static bool resize_lines(struct bits_table *t, uint64_t allocated) {
 bool bits_reserve(struct bits_table *t, uint64_t lines) {
   assert(lines <= t->lines);
   const uint64_t allocated = (lines + STEP_LINES - 1) / STEP_LINES * STEP_LINES;
-  return resize_lines(t, allocated > t->lines ? t->lines : allocated);
+  return resize_lines(t, MIN_OF(t->lines, allocated));
 }
 
 void bits_usage(const struct bits_table *t, double chance, struct store_usage *usage) {

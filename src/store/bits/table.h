@@ -87,7 +87,7 @@ static inline uint64_t bits_mixed(uint64_t hash, uint64_t which) {
  * probability `bits`, or because a stored state has the same hash. */
 static inline double bits_chance(const struct bits_table *t, double bits) {
   double collisions = (double)t->states * t->collision;
-  return 1 - (1 - bits) * (1 - (collisions < 1 ? collisions : 1));
+  return 1 - (1 - bits) * (1 - MIN_OF(collisions, 1));
 }
 
 /* Counts a state about to be stored, and its share of omissions; `bits` as above. */

@@ -284,7 +284,7 @@ void cleary_release(struct cleary *set, uint64_t cursor, uint32_t n) {
   assert(n <= set->entries);
   uint64_t buckets = slots_buckets(&set->layout);
   set->draining = true;
-  set->released = cursor < buckets ? cursor : buckets;
+  set->released = MIN_OF(cursor, buckets);
   set->entries -= n;
   shrink(set);
 }

@@ -37,7 +37,7 @@ static void start_sweep(struct sweep *s, struct cleary *set, const struct cleary
   uint64_t front = SLOTS_SPARE * homes / (homes - old->homes) + 2;
   *s = (struct sweep){.set = set,
                       .old = *old,
-                      .front = front < buckets ? front : buckets,
+                      .front = MIN_OF(front, buckets),
                       .low = slots_buckets(&set->layout)};
 }
 
@@ -189,7 +189,7 @@ bool cleary_raise_capacity(struct cleary *set) {
   if (set->lost > 0 || set->entries >= full)
     return false;
   uint64_t next = set->entries + set->entries / 64 + 1;
-  set->grow_at = next < full ? next : full;
+  set->grow_at = MIN_OF(next, full);
   return true;
 }
 
@@ -210,8 +210,8 @@ static void reencode(struct cleary *set, uint32_t a_bits, uint32_t b_bits) {
 bool cleary_widen(struct cleary *set, struct cleary_key key) {
   const struct cleary_layout *l = &set->layout;
   uint32_t a_bits = bits_for((uint64_t)key.a + 1), b_bits = bits_for((uint64_t)key.b + 2);
-  a_bits = a_bits < l->a_bits ? l->a_bits : a_bits;
-  b_bits = b_bits < l->b_bits ? l->b_bits : b_bits;
+  a_bits = MAX_OF(l->a_bits, a_bits);
+  b_bits = MAX_OF(l->b_bits, b_bits);
   if (l->order_bits + a_bits + b_bits <= l->width) {
     reencode(set, a_bits, b_bits);
     return true;

@@ -116,8 +116,7 @@ static bool displace(struct cleary *set, const struct cleary_entry *entry) {
   uint64_t end = home + SETTLE_SEARCH, from;
   uint32_t slot, hole;
   struct cleary_entry mover;
-  if (end > slots_buckets(&set->layout))
-    end = slots_buckets(&set->layout);
+  end = MIN_OF(end, slots_buckets(&set->layout));
   while (p < end && slots_full(&set->layout, slots_bucket(set, p)))
     p++;
   if (p >= end)

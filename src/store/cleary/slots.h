@@ -45,13 +45,12 @@ static inline struct cleary_layout slots_layout(const struct cleary *set, uint64
   struct cleary_layout l = {.homes = homes, .a_bits = a_bits, .b_bits = b_bits};
   uint64_t interval = (((uint64_t)SLOTS_REACH << set->total_bits) + homes - 1) / homes;
   l.order_bits = bits_for(interval);
-  if (l.order_bits > set->total_bits)
-    l.order_bits = set->total_bits;
+  l.order_bits = MIN_OF(l.order_bits, set->total_bits);
   uint32_t least = l.order_bits + a_bits + b_bits;
-  least = least < SLOTS_TAG ? SLOTS_TAG : least;
+  least = MAX_OF(SLOTS_TAG, least);
   l.slots = SLOTS_BUCKET * 8 / (least + set->extra_bits);
   l.width = SLOTS_BUCKET * 8 / l.slots - set->extra_bits;
-  l.width = l.width > 64 ? 64 : l.width;
+  l.width = MIN_OF(l.width, 64);
   return l;
 }
 

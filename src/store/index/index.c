@@ -77,7 +77,7 @@ static void start_sweep(struct sweep *s, struct index *index, const struct index
                       .homes = old->homes,
                       .id_bits = old->id_bits,
                       .width = old->width,
-                      .front = front < buckets ? front : buckets,
+                      .front = MIN_OF(front, buckets),
                       .low = index->homes + PLACE_SPARE,
                       .end = index->homes + PLACE_SPARE};
   assert(s->front <= GROW_FRONT);
@@ -286,7 +286,7 @@ static bool raise_capacity(struct index *index, uint64_t id) {
   if (index->lost > 0 || index->entries >= full || (id + 1) >> index->id_bits)
     return false;
   uint64_t next = index->entries + index->entries / 64 + 1;
-  index->grow_at = next < full ? next : full;
+  index->grow_at = MIN_OF(next, full);
   return true;
 }
 

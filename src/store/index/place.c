@@ -120,8 +120,7 @@ static uint64_t *find_forward_move(const struct index *index, uint64_t p, uint64
 bool place_displace(struct index *index, uint64_t top, uint64_t id) {
   assert(place_is_full(index->bucket[index_home(index, top) + PLACE_SPARE]));
   uint64_t home = index_home(index, top), p = home + INDEX_REACH, end = home + PLACE_SEARCH;
-  if (end > index->homes + PLACE_SPARE)
-    end = index->homes + PLACE_SPARE;
+  end = MIN_OF(end, index->homes + PLACE_SPARE);
   while (p < end && place_is_full(index->bucket[p]))
     p++;
   if (p >= end)

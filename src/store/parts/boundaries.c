@@ -27,9 +27,9 @@ static void count_bits(const struct ts_shape *shape, uint8_t *width) {
   for (uint32_t i = 0; i < shape->n_slots; i++) {
     const struct ts_slot *slot = &shape->slot[i];
     for (uint32_t k = 0; k < (slot->bits + 7u) / 8; k++) {
-      uint8_t bits = (uint8_t)(slot->bits - 8 * k < 8 ? slot->bits - 8 * k : 8);
+      uint8_t bits = (uint8_t)MIN_OF(slot->bits - 8 * k, 8);
       uint8_t *at = &width[slot->offset + k];
-      *at = *at < bits ? bits : *at; /* slots may overlap */
+      *at = MAX_OF(bits, *at); /* slots may overlap */
     }
   }
 }
@@ -98,7 +98,7 @@ uint32_t boundaries_component_end(const struct boundaries *m, uint32_t from) {
   uint32_t end = from < m->header ? m->header + 1 : from + 1;
   while (end < m->bits && !bits_test(m->component, end))
     end++;
-  return end < m->bits ? end : m->bits;
+  return MIN_OF(end, m->bits);
 }
 
 /* The end of the leaf that starts at bit `from` of a range that ends at `limit`. The range gets
@@ -198,7 +198,7 @@ static void add_slot(const struct ts_shape *shape, const struct ts_batch *sample
 static uint32_t middle_by_sample(const struct ts_shape *shape, const uint32_t *before,
                                  const struct boundaries *m, const struct ts_batch *sample) {
   uint64_t set[SAMPLE_SET], front[SAMPLE_FIRST] = {0}, all[SAMPLE_FIRST] = {0};
-  uint32_t n = sample->n < SAMPLE_FIRST ? sample->n : SAMPLE_FIRST;
+  uint32_t n = MIN_OF(sample->n, SAMPLE_FIRST);
   uint64_t best = UINT64_MAX;
   uint32_t middle = m->bits / 2, last = 0;
   for (uint32_t i = 0; i < shape->n_slots; i++)
@@ -268,7 +268,7 @@ bool boundaries_open(struct boundaries *m, const struct store_config *config, ui
   place_bytes(m, width, (uint32_t)stride, before);
   struct store_halves *halves = form == PARTS_PAIR ? config->halves : NULL;
   if (halves != NULL && halves->is_fixed) {
-    m->middle = halves->middle < m->bits ? halves->middle : m->bits;
+    m->middle = MIN_OF(halves->middle, m->bits);
     m->front = halves->has_front ? memcpy(front, halves->front, stride) : NULL;
   } else {
     bool sampled = config->sample && config->sample->n > 16;

@@ -150,7 +150,7 @@ static double dependence(struct arrange *a, uint32_t i, uint32_t j) {
   }
   double chance = (double)(x->values - 1) * (y->values - 1) / (2 * a->rows * M_LN2);
   double shared = x->entropy + y->entropy - (log2(a->rows) - sum / a->rows) - chance;
-  return shared > 0 ? shared : 0;
+  return MAX_OF(shared, 0);
 }
 
 static int by_entropy(const void *a, const void *b) {
@@ -172,7 +172,7 @@ static void choose_units(struct arrange *a, uint32_t max, struct ranked *ranked)
     if (a->vary->unit[u].varies)
       ranked[n++] = rank_unit(a, u, NULL);
   sort_items(ranked, n, sizeof *ranked, by_entropy);
-  a->n = n < max ? n : max;
+  a->n = MIN_OF(n, max);
   sort_items(ranked, a->n, sizeof *ranked, by_unit);
   a->ranked = ranked;
 }
@@ -228,7 +228,7 @@ static void cluster(struct arrange *a, uint32_t *order) {
 /* Writes up to `max` varying units, those with the highest entropy, to `order`. Returns their
  * number, which is 0 if the budget is exhausted. */
 static uint32_t arrange_units(const struct vary *v, uint32_t *order, uint32_t max) {
-  uint32_t rows = v->n_rows < ARRANGE_ROWS ? v->n_rows : ARRANGE_ROWS, n = 0;
+  uint32_t rows = MIN_OF(v->n_rows, ARRANGE_ROWS), n = 0;
   size_t size = sizeof(struct arrange) + max * (size_t)max * sizeof(double) +
                 v->n_units * sizeof(struct ranked) + 3 * max * sizeof(uint32_t) +
                 max * (size_t)rows * sizeof(uint16_t);
@@ -258,7 +258,7 @@ static uint32_t arrange_units(const struct vary *v, uint32_t *order, uint32_t ma
 /* The bytes per state that a half costs if it has this many values among `pool` states. */
 static double cost_of(double distinct, double pool) {
   double share = log(distinct) / log(pool);
-  share = share > 1 ? 1 : share;
+  share = MIN_OF(share, 1);
   return HALVES_ENTRY * exp2(HALVES_BITS * (share - 1)) + share * HALVES_BITS / 8;
 }
 
@@ -330,7 +330,7 @@ static double late_distinct(struct halves *h, const uint8_t *side) {
   compute_sums(h, side);
   uint32_t front = vary_count(&h->vary, h->front + rows, rows);
   uint32_t back = vary_count(&h->vary, h->back + rows, rows);
-  return estimate_distinct(front > back ? front : back, rows, 1, 1e9);
+  return estimate_distinct(MAX_OF(front, back), rows, 1, 1e9);
 }
 
 /* Whether a unit is in the order and belongs to this component (UINT32_MAX: any). */
@@ -429,7 +429,7 @@ static bool choose(struct halves *h, const uint64_t *front) {
   double least = cost_now(h) - HALVES_MIN_GAIN;
   for (uint32_t start = 0; start < 2; start++) {
     if (start == 1) {
-      uint32_t most = v->n_units < HALVES_UNITS ? v->n_units : HALVES_UNITS;
+      uint32_t most = MIN_OF(v->n_units, HALVES_UNITS);
       uint32_t n = arrange_units(v, h->order, most);
       if (n < 2)
         break;

@@ -83,7 +83,7 @@ static bool grow_slots(struct nodes *t, struct budget *budget, enum budget_purpo
   t->slot = slot;
   t->slots = bytes / sizeof *t->slot;
   t->id_bits = bits_for(t->slots + 1);
-  t->id_bits = t->id_bits > 32 ? 32 : t->id_bits;
+  t->id_bits = MIN_OF(t->id_bits, 32);
   fill(t);
   return true;
 }

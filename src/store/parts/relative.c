@@ -24,13 +24,13 @@ static struct relative_range bytes_of(const struct parts *p, uint32_t top) {
 static void find_affected(struct relative_tables *t, const struct ts_shape *shape) {
   for (uint32_t i = 0; i < shape->n_components; i++) {
     const struct ts_component *c = &shape->component[i];
-    struct relative_range *bit = &t->affected[i < RELATIVE_BITS - 1 ? i : RELATIVE_BITS - 1];
+    struct relative_range *bit = &t->affected[MIN_OF(i, RELATIVE_BITS - 1)];
     for (uint32_t k = 0; k < t->parts.tops; k++) {
       struct relative_range bytes = bytes_of(&t->parts, k);
       if (bytes.from >= c->offset + c->bytes || c->offset >= bytes.to)
         continue;
       bit->from = bit->to == 0 || k < bit->from ? k : bit->from;
-      bit->to = k + 1 > bit->to ? k + 1 : bit->to;
+      bit->to = MAX_OF(k + 1, bit->to);
     }
   }
   if (!shape->fixed_length) { /* the first top holds the length */
@@ -60,7 +60,7 @@ void relative_close(struct relative_tables *t) {
 
 bool relative_begin(struct relative *w, struct relative_tables *t) {
   size_t tops = t->parts.tops, words = tuples_max_words(&t->tuples);
-  size_t changed = t->n_affected < tops ? tops : t->n_affected;
+  size_t changed = MAX_OF(tops, t->n_affected);
   struct budget *budget = t->parts.budget;
   *w = (struct relative){.tables = t, .base_id = STORE_NONE};
   w->size = 4 * words * sizeof(uint64_t) + (changed + tops) * sizeof(uint32_t) + tops;

@@ -82,7 +82,7 @@ bool tuples_begin(struct tuples *t, const uint8_t *width) {
     struct tuples_field *field = &t->field[k]; /* initially of width 0 */
     assert(width[k] <= 32);
     field->at = bits;
-    field->width = field->width > width[k] ? field->width : width[k];
+    field->width = MAX_OF(field->width, width[k]);
     next[k] = (uint8_t)field->width;
     bits += field->width;
   }
@@ -101,7 +101,7 @@ bool tuples_reserve(struct tuples *t) {
   if (needed <= t->capacity)
     return true;
   uint64_t next = t->capacity + (t->capacity < 65536 ? t->capacity : t->capacity / 8);
-  next = array_size(next < needed + 1024 ? needed + 1024 : next);
+  next = array_size(MAX_OF(needed + 1024, next));
   uint8_t *data = array_resize(t->budget, BUDGET_STORE, t->data, t->capacity, next);
   if (!data)
     return false;

@@ -10,8 +10,7 @@
 static void find_extents(const struct ts_shape *shape, uint8_t *extent, uint32_t *mask) {
   for (uint32_t i = 0; i < shape->n_slots; i++) {
     const struct ts_slot *slot = &shape->slot[i];
-    if (extent[slot->offset] < slot->bytes)
-      extent[slot->offset] = slot->bytes;
+    extent[slot->offset] = MAX_OF(extent[slot->offset], slot->bytes);
   }
   for (uint32_t i = 0, begin = 0, end = 0; i < ts_stride(shape); i++) {
     if (i >= end && extent[i] > 0) {
@@ -55,7 +54,7 @@ bool vary_open(struct vary *v, const struct ts_shape *shape, const struct ts_bat
   size_t stride = ts_stride(shape);
   size_t size = stride * (sizeof(uint32_t) + 1);
   *v = (struct vary){.budget = budget, .sample = sample};
-  v->n_rows = sample->n < rows ? sample->n : rows;
+  v->n_rows = MIN_OF(sample->n, rows);
   v->step = v->n_rows == 0 ? 0 : sample->n / v->n_rows * sample->stride;
   v->set_slots = 1u << bits_for(2 * (uint64_t)v->n_rows);
   v->size = v->set_slots * sizeof *v->set + shape->n_slots * sizeof *v->unit;

@@ -87,7 +87,7 @@ bool block_build(struct blocks *b, struct block_place place, struct block_header
     return blocks_fail(b);
   if (bytes >= h->body_bytes)
     memcpy(to, body, h->body_bytes);
-  h->stored_bytes = bits_min(bytes, h->body_bytes);
+  h->stored_bytes = MIN_OF(bytes, h->body_bytes);
   h->body_checksum = body_checksum(b, h);
   memcpy(b->stored, h, sizeof *h);
   memcpy(b->stored + sizeof *h, last, h->last_size);
@@ -111,7 +111,7 @@ bool block_read_header(struct blocks *b, struct block_place place, struct block_
   const uint64_t rest = place.stream->size - place.offset;
   b->cost += HEADER_COST;
   if (!stream_read(&b->pages, place.stream, place.offset, b->stored,
-                   bits_min(rest, sizeof *h + b->max_key)))
+                   MIN_OF(rest, sizeof *h + b->max_key)))
     return blocks_fail(b);
   memcpy(h, b->stored, sizeof *h);
   if (!block_is_plausible(b, h) || h->checksum != header_checksum(b, place, h))

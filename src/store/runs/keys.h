@@ -34,7 +34,7 @@ static inline uint32_t key_common(struct key a, struct key b) {
     const uint64_t difference = key_word(a.at + i) ^ key_word(b.at + i);
     if (difference != 0) {
       const uint32_t n = i + (uint32_t)__builtin_clzll(difference) / 8;
-      return n < a.size ? n : a.size;
+      return MIN_OF(n, a.size);
     }
   }
   return a.size;

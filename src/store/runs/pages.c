@@ -84,7 +84,7 @@ bool stream_append(struct pages *p, struct stream *s, const void *from, size_t b
     if (s->size == s->pages.n * p->page_bytes && !add_page(p, s))
       return false;
     struct stream_page *page = &s->pages.at[s->pages.n - 1];
-    const size_t at = s->size % p->page_bytes, n = bits_min(bytes - done, p->page_bytes - at);
+    const size_t at = s->size % p->page_bytes, n = MIN_OF(bytes - done, p->page_bytes - at);
     if (page->memory == NULL &&
         !disk_write_raw(&p->file, page->offset + at, (const uint8_t *)from + done, n) &&
         !move_to_memory(p, page, at))
@@ -103,7 +103,7 @@ bool stream_read(const struct pages *p, const struct stream *s, uint64_t offset,
   for (size_t done = 0; done < bytes;) {
     const struct stream_page *page = &s->pages.at[(offset + done) / p->page_bytes];
     const size_t at = (offset + done) % p->page_bytes;
-    const size_t n = bits_min(bytes - done, p->page_bytes - at);
+    const size_t n = MIN_OF(bytes - done, p->page_bytes - at);
     if (page->memory != NULL)
       memcpy((uint8_t *)to + done, page->memory + at, n);
     else if (!disk_read_raw(&p->file, page->offset + at, (uint8_t *)to + done, n))

@@ -157,7 +157,7 @@ static bool load_by_key(struct run *run, struct key target) {
 /* Passes the keys that change fewer than `bytes` bytes. The current key is then valid only up
  * to those, which next_key() overwrites. */
 static inline void skip_keys(struct reader *r, uint32_t bytes) {
-  const uint32_t limit = bits_min32(bytes, 0x7F); /* their varints are single bytes */
+  const uint32_t limit = MIN_OF(bytes, 0x7F); /* their varints are single bytes */
   const uint8_t *at = r->keys;
   uint64_t rank = r->rank;
   for (; *at - 1u < limit; rank++)

@@ -51,7 +51,7 @@ static uint64_t count_due(const struct run *run) {
 /* Begins to merge the first n runs of a list, or as many as memory allows. */
 static void begin_merge(struct run_set *s, struct run **list, uint64_t n, unsigned data) {
   assert(s->sources == NULL && s->output == NULL);
-  for (n = bits_min(n, s->quota.fan_in); n > 0 && *list != NULL; n--) {
+  for (n = MIN_OF(n, s->quota.fan_in); n > 0 && *list != NULL; n--) {
     struct run *run = *list;
     *list = run->next;
     run->next = s->sources;
@@ -95,7 +95,7 @@ static void end_merge(struct run_set *s, struct run **list) {
 /* A filter is replaced only by one of at least twice its size. */
 static void begin_filtering(struct run_set *s) {
   const uint64_t wanted = s->n_states * FILTER_NEW_BITS / 64 + FILTER_MIN_WORDS;
-  const uint64_t most = bits_min(s->quota.filter / sizeof *s->filter.word, UINT32_MAX);
+  const uint64_t most = MIN_OF(s->quota.filter / sizeof *s->filter.word, UINT32_MAX);
   const uint64_t words = 2 * wanted > most ? most : wanted;
   s->phase = RUNS_GATHERING;
   if (64 * s->filter.n >= s->n_states * FILTER_FULL_BITS)

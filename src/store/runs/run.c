@@ -81,8 +81,7 @@ bool run_append(struct run *run, const struct block_header *h) {
   if (b->has_failed || !stream_append(&b->pages, &run->stream, b->stored, block_bytes(h)))
     return blocks_fail(b);
   run->n += h->n;
-  if (h->body_bytes > run->largest_body)
-    run->largest_body = h->body_bytes;
+  run->largest_body = MAX_OF(run->largest_body, h->body_bytes);
   add_mark(run, block_last_key(b, h));
   return true;
 }

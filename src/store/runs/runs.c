@@ -29,7 +29,7 @@ enum {
 };
 
 static uint64_t clamp(uint64_t value, uint64_t low, uint64_t high) {
-  return value < low ? low : bits_min(value, high);
+  return value < low ? low : MIN_OF(value, high);
 }
 
 /* A codec and the tables for packing take less than 64 rows. */
@@ -54,7 +54,7 @@ void runs_divide_memory(struct run_set *s) {
       .gaps = base / GAPS_PART / s->scale,
       .fan_in = (uint32_t)clamp(readers / s->scale, MIN_FAN_IN, MERGE_MAX_RUNS)};
   s->blocks.pages.quota =
-      (all - bits_min(all, all / SPARE_PART + table + base / FILTER_PART)) / s->scale;
+      (all - MIN_OF(all, all / SPARE_PART + table + base / FILTER_PART)) / s->scale;
   s->blocks.pages.full_quota = s->scale > 1 ? all / s->scale : UINT64_MAX;
   if (s->is_adopting) /* the memory that a migration frees may be wanted elsewhere */
     s->blocks.pages.quota = 0;
@@ -93,7 +93,7 @@ void runs_close(struct run_set *s) {
                                &s->links,  &s->sources, &s->output};
   if (s->budget == NULL)
     return;
-  for (size_t i = 0; i < sizeof list / sizeof *list; i++)
+  for (size_t i = 0; i < COUNT_OF(list); i++)
     run_close(list[i]);
   runs_reset_filter(s, 0);
   collector_close(&s->table, s->budget);
@@ -141,7 +141,7 @@ bool runs_add(struct run_set *s, struct run **list, const struct entry *entry, u
   while (!s->blocks.has_failed && !collector_add(&s->table, entry, hash)) {
     runs_write_table(s, list);
     if (!s->blocks.has_failed)
-      (void)collector_reset(&s->table, s->budget, bits_min(2 * s->table.bytes, s->quota.table));
+      (void)collector_reset(&s->table, s->budget, MIN_OF(2 * s->table.bytes, s->quota.table));
   }
   return !s->blocks.has_failed;
 }

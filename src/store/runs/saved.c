@@ -69,7 +69,7 @@ static void serialize(struct run_set *s, struct sink *sink) {
     s->is_adopting = false;
     runs_divide_memory(s);
   }
-  for (size_t i = 0; i < sizeof list / sizeof *list; i++)
+  for (size_t i = 0; i < COUNT_OF(list); i++)
     serialize_list(&s->blocks, list[i], sink);
 }
 

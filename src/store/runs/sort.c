@@ -37,7 +37,7 @@ static void sort_by_insertion(struct range r, const uint8_t *base) {
 static bool load_words(struct range *r, const uint8_t *base) {
   if (r->next >= r->item->size)
     return false;
-  const uint32_t excess = 8 - bits_min32(r->item->size - r->next, 8);
+  const uint32_t excess = 8 - MIN_OF(r->item->size - r->next, 8);
   for (size_t i = 0; i < r->n; i++)
     r->item[i].word = key_word(base + r->item[i].at + r->next) >> 8 * excess;
   r->next += 8;
@@ -79,7 +79,7 @@ static void sort_range(struct range r, const uint8_t *base) {
     const uint32_t bits = 64 - (uint32_t)__builtin_clzll(varying);
     uint32_t end[DIGITS];
     struct range largest = {r.item, 0, r.next};
-    distribute(r, bits - bits_min32(bits, DIGIT_BITS), end);
+    distribute(r, bits - MIN_OF(bits, DIGIT_BITS), end);
     for (uint32_t d = 0, begin = 0; begin < r.n; begin = end[d++]) {
       const struct range group = {r.item + begin, end[d] - begin, r.next};
       if (group.n > 1)

@@ -147,8 +147,7 @@ bool values_grow(struct hash_set *s, uint32_t part) {
   assert(part > 0 && part <= VALUES_MAX_DIVISOR);
   struct line_layout old = s->layout,
                      new = line_layout(old.homes + old.homes / part, old.width);
-  uint64_t total = old.homes + LINE_REACH - 1,
-           saved = total < FRONT_LINES ? total : FRONT_LINES;
+  uint64_t total = old.homes + LINE_REACH - 1, saved = MIN_OF(total, FRONT_LINES);
   uint8_t first[FRONT_LINES * LINE + 8], line[LINE + 8];
   if (new.homes > UINT64_MAX >> (65 - old.width))
     return false; /* more homes than values */

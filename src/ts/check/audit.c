@@ -225,7 +225,7 @@ static bool expand(struct audit *a, const uint8_t *state, uint32_t length) {
 
 static uint64_t test_limit(const struct audit *a) {
   const uint64_t work = a->meter.work;
-  return (work > a->share_ends ? work : a->share_ends) + a->task->credit / TEST_PART;
+  return MAX_OF(work, a->share_ends) + a->task->credit / TEST_PART;
 }
 
 /* Leaves the state's successors in a->successors. False if the test was stopped. */
@@ -426,7 +426,7 @@ static uint64_t weight_of(uint32_t rank) {
 /* False if some sample was not tested. Work that a share leaves passes on to the next. */
 static bool test_samples(struct audit *a) {
   const struct audit_task *t = a->task;
-  const uint64_t began = a->meter.work < t->credit ? a->meter.work : t->credit;
+  const uint64_t began = MIN_OF(a->meter.work, t->credit);
   const bool are_all = samples_are_all(t->samples);
   uint64_t limit = t->credit * (are_all ? WHOLE_FACTOR : 1);
   uint64_t weights = 0, served = 0, ranks = 0;

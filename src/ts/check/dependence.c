@@ -184,7 +184,7 @@ static bool has_wrong_state(const struct walker *w) {
   uint32_t fault = TS_NONE;
   w->memory->history = 0;
   for (uint32_t i = 0; i < shape->n_atoms; i += 64)
-    code->letter(w->ts, w->state, w->length, i, bits_min32(64, shape->n_atoms - i), &fault);
+    code->letter(w->ts, w->state, w->length, i, MIN_OF(64, shape->n_atoms - i), &fault);
   return code->violated(w->ts, w->state, w->length, 0, &fault) < shape->n_properties &&
          (fault == TS_NONE ? w->task->is_error_free : is_error(w, fault));
 }
@@ -221,7 +221,7 @@ static void choose_favourites(struct walker *w, bool is_busy, bool is_uniform) {
   static const uint64_t biases[] = {0, 1, 4, 1024};
   w->favourites = bits_next_random(&w->random);
   if (is_busy && w->n_busy > 0)
-    w->favourites = w->busy[w->favourites % bits_min32(w->n_busy, BUSY_WALKS)];
+    w->favourites = w->busy[w->favourites % MIN_OF(w->n_busy, BUSY_WALKS)];
   w->bias = is_uniform ? 0 : biases[w->favourites >> 62];
 }
 
@@ -230,7 +230,7 @@ static void note_busy(struct walker *w, double statements_per_step) {
     return;
   if (0.75 * statements_per_step > w->most_busy)
     w->n_busy = 0;
-  w->most_busy = statements_per_step > w->most_busy ? statements_per_step : w->most_busy;
+  w->most_busy = MAX_OF(statements_per_step, w->most_busy);
   w->busy[w->n_busy++ % BUSY_WALKS] = w->favourites;
 }
 
@@ -257,7 +257,7 @@ static void walk(struct walker *w, uint32_t max_length, uint64_t max_work) {
 
 static void walk_all(struct walker *w) {
   const uint64_t max_memory = machine_own_memory() + MAX_GROWTH;
-  const size_t n_lengths = sizeof walk_lengths / sizeof *walk_lengths;
+  const size_t n_lengths = COUNT_OF(walk_lengths);
   for (size_t i = 0; i < n_lengths; i++) {
     const uint64_t end = w->work + WORK_PER_LENGTH;
     for (uint32_t n = 1; w->work < end && !is_over(w); n++) {

@@ -173,7 +173,7 @@ struct persistence_result persistence_test(struct persistence *p,
     result->states++;
     work = task->poll->work - began;
   }
-  p->credit -= work < p->credit ? work : p->credit;
+  p->credit -= MIN_OF(work, p->credit);
   result->is_bounded |= p->head < p->tail || result->has_failed;
   return *result;
 }

@@ -352,7 +352,7 @@ static bool check_writes(struct check *check, const uint8_t *state, const struct
       return check_complain(check, &edge->event, "%s changes, but is not in the write set",
                             check_slot_name(check, i, name));
     uint32_t component = shape->variable[slot->variable].component;
-    if ((edge->changed >> (component < 63 ? component : 63) & 1) == 0)
+    if ((edge->changed >> MIN_OF(component, 63) & 1) == 0)
       return check_complain(check, &edge->event,
                             "%s changes, but component %u is not marked as changed",
                             check_slot_name(check, i, name), component);

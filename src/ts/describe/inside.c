@@ -172,7 +172,7 @@ static void append_format(struct inside *in, const char *at, const struct inside
     if (*at != '%' || at[1] == '\0' || *++at == '%') {
       append(in, (char[]){*at, '\0'});
     } else if (i < note->n_values) {
-      if (note->unknown >> (i < 31 ? i : 31) & 1)
+      if (note->unknown >> MIN_OF(i, 31) & 1)
         append(in, "?");
       else if (*at == 'c' && (uint8_t)note->value[i] == 0)
         return;

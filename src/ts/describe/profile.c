@@ -215,7 +215,7 @@ uint64_t profile_states(struct profile *p) {
 uint64_t profile_gap(const struct profile *p, uint64_t states) {
   const uint64_t dense = p->is_dense ? DENSE / (p->shape->n_slots + 8) : 0;
   const uint64_t ramp = states < dense ? 0 : states * (1 + p->shape->n_slots / WIDE) / RAMP;
-  const uint64_t mean = ramp < MAX_GAP ? ramp : MAX_GAP;
+  const uint64_t mean = MIN_OF(ramp, MAX_GAP);
   return 1 + mean / 2 + (states * UINT64_C(0x9E3779B97F4A7C15) >> 40) % (mean + 1);
 }
 
@@ -259,8 +259,8 @@ static void add_part(struct profile *p, const struct part *part, const uint8_t *
   struct tally *t = &p->tally[part->row];
   for (uint32_t i = v->first_slot; i < v->first_slot + v->n_slots; i++) {
     const int64_t value = ts_value(&slot[i], state);
-    row->low = value < row->low ? value : row->low;
-    row->high = value > row->high ? value : row->high;
+    row->low = MIN_OF(value, row->low);
+    row->high = MAX_OF(value, row->high);
     row->has_names &= value >= 0 && value <= UINT8_MAX;
     if (row->has_names)
       bits_set(row->named, (uint64_t)value);
@@ -328,7 +328,7 @@ static int32_t tick(void *ticks) {
 static void walk(struct profile *p, const struct ts *ts, struct list *next, uint8_t *state) {
   const uint64_t share = p->states / WALK_PART;
   const uint64_t affordable = MAX_WALK_GUARDS / (p->shape->n_actions + UINT64_C(1));
-  const uint64_t most = affordable < MAX_WALK ? affordable : MAX_WALK;
+  const uint64_t most = MIN_OF(affordable, MAX_WALK);
   if (most < MIN_WALK)
     return;
   struct ts_batch *batch = &next->batch;
@@ -487,7 +487,7 @@ struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
     const uint64_t most =
         row.kind == PROFILE_VARIABLE ? snapshot_of(p, i).span : p->samples * row.instances;
     row.values = count_values(&p->tally[i]);
-    row.values = row.values < most ? row.values : most;
+    row.values = MIN_OF(row.values, most);
     row.is_estimate = p->tally[i].n == SKETCH;
     row.trend = trend_of(p, i);
     row.has_names = has_only_names(&row);

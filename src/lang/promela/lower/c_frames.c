@@ -5,6 +5,8 @@
  */
 #include "lang/promela/lower/embedded.h"
 
+#include "base/ascii.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -38,7 +40,7 @@ bool embedded_selects_pid(const struct embedded_word *w) {
 /* Whether `*)_this)->x` follows the word, where x is not _pid. */
 static bool casts_this_for_local(const struct embedded_word *type) {
   struct embedded_word self = {.at = type->next}, member;
-  if (!embedded_skip_signs(&self.at, "*)") || !embedded_is_letter(*self.at))
+  if (!embedded_skip_signs(&self.at, "*)") || !ascii_is_name_part(*self.at))
     return false;
   if (!embedded_next_word(&self) || !embedded_is_word(&self, "_this"))
     return false;

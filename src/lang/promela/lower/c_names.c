@@ -11,6 +11,7 @@
  */
 #include "lang/promela/lower/embedded.h"
 
+#include "base/ascii.h"
 #include "base/hash_table.h"
 
 #include <string.h>
@@ -136,7 +137,7 @@ static bool may_be_type(const struct embedded_word *w) {
 
 /* Whether a name follows the word, perhaps after stars. */
 static bool precedes_name(const struct embedded_word *w) {
-  return embedded_is_letter(w->next[strspn(w->next, "* \t\r\n")]);
+  return ascii_is_name_part(w->next[strspn(w->next, "* \t\r\n")]);
 }
 
 /* Records a declaration, which is of a parameter if it is in parentheses, but for `(*f)`. */
@@ -217,7 +218,7 @@ static void read_text(struct promela_lower *l, const char *at, const char *end,
       at++;
     } else if (*at == '#' && place != IN_MACRO) {
       at = read_directive(l, at);
-    } else if (!embedded_is_letter(*at)) {
+    } else if (!ascii_is_name_part(*at)) {
       const bool is_arrow = strncmp(at, "->", 2) == 0;
       read_sign(&r, is_arrow ? ARROW : *at);
       at += 1 + (is_arrow || strncmp(at, "--", 2) == 0 ? 1 : 0);

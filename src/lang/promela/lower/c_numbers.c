@@ -6,12 +6,14 @@
  */
 #include "lang/promela/lower/embedded.h"
 
+#include "base/ascii.h"
+
 #include <string.h>
 
 /* Whether the text has no other signs than these. */
 static bool has_only_signs(const char *at, const char *signs) {
   for (; *(at = embedded_skip(at)) != '\0'; at++)
-    if (!embedded_is_letter(*at) && *at != '\n' && strchr(signs, *at) == NULL)
+    if (!ascii_is_name_part(*at) && *at != '\n' && strchr(signs, *at) == NULL)
       return false;
   return true;
 }

@@ -5,6 +5,7 @@
  * with names that only the compiler knows. They are put between two markers, and every fragment
  * copies the bytes between these.
  */
+#include "base/ascii.h"
 #include "lang/promela/lower/embedded.h"
 #include "lang/promela/parse/remark.h"
 
@@ -99,7 +100,7 @@ static bool is_plain_declarator(struct promela_lower *l, const char *at, const c
     if (depth == 0 && *at == '}') {
       has_name = false;
       has_type = true;
-    } else if (depth == 0 && embedded_is_letter(*at) && embedded_next_word(&w)) {
+    } else if (depth == 0 && ascii_is_name_part(*at) && embedded_next_word(&w)) {
       if (embedded_name_of(l, &w)->is_replaced)
         return false;
       has_name = has_type;

@@ -182,7 +182,7 @@ void embedded_mark_global_uses(struct promela_lower *l) {
   struct view_scan scan = {.l = l};
   for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
     const struct promela_c_global *part = &l->model->c_globals.at[i];
-    for (size_t k = 0; k < sizeof part->text / sizeof *part->text; k++)
+    for (size_t k = 0; k < COUNT_OF(part->text); k++)
       scan_views(&scan, part->text[k]);
   }
   scan_views(&scan, l->c_options);

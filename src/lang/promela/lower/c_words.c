@@ -1,13 +1,9 @@
 /* c_words.c - finds the identifiers in the text of embedded C. See embedded.h. */
 #include "lang/promela/lower/embedded.h"
 
-#include <ctype.h>
-#include <string.h>
+#include "base/ascii.h"
 
-/* True for each character of an identifier, so also for a digit. */
-bool embedded_is_letter(char c) {
-  return isalnum((unsigned char)c) || c == '_';
-}
+#include <string.h>
 
 /* Skips a comment, string or character literal. Returns `at` if none begins there. A lone
  * quote, as in the prose after `#if 0`, hides only the rest of its line. */
@@ -39,7 +35,7 @@ const char *embedded_skip(const char *at) {
     const char *end = skip_literal(at);
     if (*at == '\\')
       end = skip_line_splice(at);
-    else if (*at != '\n' && isspace((unsigned char)*at))
+    else if (*at != '\n' && ascii_is_space(*at))
       end = at + 1;
     if (end == at)
       return at;
@@ -59,7 +55,7 @@ bool embedded_next_word(struct embedded_word *w) {
     } else if (*at == '(') {
       w->before = *at++;
       w->opened++;
-    } else if (!embedded_is_letter(*at)) {
+    } else if (!ascii_is_name_part(*at)) {
       /* The second & of && takes back the first. */
       w->after_ampersand = *at == '&' && !(w->after_ampersand && at[-1] == '&');
       w->before = w->outer = *at++;
@@ -70,7 +66,7 @@ bool embedded_next_word(struct embedded_word *w) {
       w->opened = 0;
     } else {
       const char *end = at;
-      while (embedded_is_letter(*end))
+      while (ascii_is_name_part(*end))
         end++;
       w->at = at;
       w->length = (size_t)(end - at);
@@ -112,7 +108,7 @@ bool embedded_is_pasted(const struct embedded_word *w) {
 
 bool embedded_has_name(const char *text) {
   for (struct embedded_word w = {.at = text}; embedded_next_word(&w);)
-    if (!isdigit((unsigned char)*w.at) &&
+    if (!ascii_is_digit(*w.at) &&
         !embedded_is_among(&w, "char double float int long short signed sizeof unsigned void"))
       return true;
   return false;

@@ -96,7 +96,7 @@ static const char *const refused[] = {
 static bool refuse_calls(struct promela_lower *l, const char *text, struct span span) {
   struct embedded_word w = {.at = text};
   while (embedded_next_word(&w))
-    for (size_t i = 0; i < sizeof refused / sizeof *refused; i++)
+    for (size_t i = 0; i < COUNT_OF(refused); i++)
       if (embedded_is_word(&w, refused[i]) && *w.next == '(' && w.before != '.' &&
           w.before != '>') {
         diag_error(l->diag, span,

@@ -27,7 +27,6 @@ bool embedded_is_word(const struct embedded_word *, const char *name);
 /* `names` are separated by single spaces. */
 bool embedded_is_among(const struct embedded_word *, const char *names);
 bool embedded_is_pasted(const struct embedded_word *); /* ## follows it */
-bool embedded_is_letter(char);
 /* Skips white space, comments, strings and character literals, but not the end of a line. */
 const char *embedded_skip(const char *);
 /* Whether the text begins with these signs, apart from white space. Moves *at past them. */

@@ -38,7 +38,7 @@ static struct promela_expr *compare(struct arena *arena, enum promela_expr_kind 
   struct promela_expr *e = new_expr(arena, kind, a->span);
   e->a = a;
   e->b = b;
-  e->height = 1 + (a->height > b->height ? a->height : b->height);
+  e->height = 1 + MAX_OF(a->height, b->height);
   return e;
 }
 

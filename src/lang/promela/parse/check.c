@@ -34,7 +34,7 @@ bool promela_check_value(struct promela_parser *p, const struct promela_expr *e,
     return false;
   }
   const struct promela_expr *const parts[] = {e->a, e->b, e->c};
-  for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+  for (size_t i = 0; i < COUNT_OF(parts); i++)
     if (parts[i] != NULL && !promela_check_value(p, parts[i], false))
       return false;
   return check_list(p, &e->arguments);
@@ -59,8 +59,8 @@ static void warn_of_truncation(struct promela_parser *p, const struct promela_st
                                       [PROMELA_UNSIGNED] = "unsigned"};
   const struct promela_type *type = &stmt->target->type;
   int64_t value;
-  if (type->base >= sizeof names / sizeof *names || names[type->base] == NULL ||
-      type->bits >= 32 || type->is_bool || stmt->call != NULL || !is_literal(stmt->a, &value))
+  if (type->base >= COUNT_OF(names) || names[type->base] == NULL || type->bits >= 32 ||
+      type->is_bool || stmt->call != NULL || !is_literal(stmt->a, &value))
     return;
   const int64_t size = INT64_C(1) << type->bits, low = type->is_signed ? -size / 2 : 0;
   if (value >= low && value < low + size)

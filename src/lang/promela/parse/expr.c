@@ -40,8 +40,6 @@ static const struct word_op word_operators[] = {
     {"release", PROMELA_RELEASE, 4},
 };
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-
 /* A leaf of type int, whose source range runs from `begin` to the last consumed token. */
 struct promela_expr *promela_new_expr(struct promela_parser *p, enum promela_expr_kind kind,
                                       struct promela_position begin) {
@@ -90,7 +88,7 @@ static uint32_t binary_operator(struct promela_parser *p, struct binary_op *op) 
       return 2;
     }
     if (promela_at(p, PROMELA_T_NAME))
-      for (size_t i = 0; i < COUNT(word_operators); i++)
+      for (size_t i = 0; i < COUNT_OF(word_operators); i++)
         if (promela_token_is(&p->token, word_operators[i].text)) {
           op->kind = word_operators[i].kind;
           op->precedence = word_operators[i].precedence;

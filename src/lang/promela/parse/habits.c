@@ -64,7 +64,7 @@ const char *promela_foreign_hint(const char *word) {
       {"int32_t", TYPES},
       {"size_t", TYPES},
   };
-  for (uint32_t i = 0; i < sizeof habits / sizeof habits[0]; i++)
+  for (uint32_t i = 0; i < COUNT_OF(habits); i++)
     if (strcmp(word, habits[i].word) == 0)
       return habits[i].hint;
   return NULL;
@@ -73,7 +73,7 @@ const char *promela_foreign_hint(const char *word) {
 void promela_hint_temporal(struct promela_parser *p, const char *word) {
   static const char *const words[] = {"G",      "F",          "AG",       "AF",
                                       "always", "eventually", "globally", "finally"};
-  for (uint32_t i = 0; i < sizeof words / sizeof words[0]; i++)
+  for (uint32_t i = 0; i < COUNT_OF(words); i++)
     if (strcmp(word, words[i]) == 0)
       promela_hint(p, "always is written [], and eventually <>");
 }

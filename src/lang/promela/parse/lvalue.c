@@ -13,7 +13,7 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
                {"_last", PROMELA_LAST},
                {"_priority", PROMELA_PRIORITY},
                {"_", PROMELA_SCRATCH}};
-  for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+  for (size_t i = 0; i < COUNT_OF(names); i++) {
     if (!promela_token_is(&p->token, names[i].text))
       continue;
     const struct promela_position begin = p->token.position;

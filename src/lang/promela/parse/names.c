@@ -352,5 +352,5 @@ uint32_t promela_count_scalars(const struct promela_type *type) {
     const struct promela_variable *field = type->structure->fields.at[i];
     n += (uint64_t)field->length * promela_count_scalars(&field->type);
   }
-  return n > UINT32_MAX / 2 ? UINT32_MAX / 2 : (uint32_t)n;
+  return (uint32_t)MIN_OF(UINT32_MAX / 2, n);
 }

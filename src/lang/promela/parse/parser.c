@@ -39,7 +39,7 @@ static bool report_missing(struct promela_parser *p, struct promela_position pos
       token.implied
           ? promela_error(p, after_last(p), "expected %s, but the line ends here", wanted)
           : promela_error(p, position, "expected %s, but found '%.*s'", wanted,
-                          (int)(token.length < 40 ? token.length : 40), token.text);
+                          (int)MIN_OF(token.length, 40), token.text);
   if (reported)
     promela_hint_for(p, wanted);
   return false;

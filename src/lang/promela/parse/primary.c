@@ -243,7 +243,7 @@ static struct promela_expr *parse_conditional(struct promela_parser *p,
   e->a = a;
   e->b = b;
   e->c = c;
-  e->height = 1 + (b->height > c->height ? b->height : c->height);
+  e->height = 1 + MAX_OF(b->height, c->height);
   if (a->height >= e->height)
     e->height = a->height + 1;
   if (b->type.base == c->type.base)

@@ -9,9 +9,9 @@
  */
 #include "lang/promela/parse/parser.h"
 
+#include "base/ascii.h"
 #include "ir/ir.h"
 
-#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -19,13 +19,9 @@ static bool is_same_span(struct span a, struct span b) {
   return a.source == b.source && a.begin == b.begin && a.end == b.end;
 }
 
-static bool is_letter(char c) {
-  return isalnum((unsigned char)c) || c == '_';
-}
-
 static bool is_name(struct span span) {
   for (uint32_t i = span.begin; i < span.end; i++)
-    if (!is_letter(span.source->text[i]))
+    if (!ascii_is_name_part(span.source->text[i]))
       return false;
   return span.begin < span.end;
 }
@@ -87,7 +83,7 @@ static size_t lexeme_length(const char *text) {
       n += text[n] == '\\' && text[n + 1] != '\0' ? 2 : 1;
     return n + (text[n] != '\0' ? 1 : 0);
   }
-  while (is_letter(*text) && is_letter(text[n]))
+  while (ascii_is_name_part(*text) && ascii_is_name_part(text[n]))
     n++;
   return n;
 }
@@ -183,8 +179,8 @@ void promela_show_stmt(struct promela_parser *p, struct promela_stmt *stmt) {
     const struct span span = promela_place(&p->log.at[i]);
     if (!lies_in(span, stmt->whole))
       return;
-    own.begin = span.begin < own.begin ? span.begin : own.begin;
-    own.end = span.end > own.end ? span.end : own.end;
+    own.begin = MIN_OF(span.begin, own.begin);
+    own.end = MAX_OF(span.end, own.end);
   }
   stmt->span = own;
 }

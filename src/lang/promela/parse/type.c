@@ -127,7 +127,7 @@ static bool parse_message_type(struct promela_parser *p, struct promela_channel 
     return false;
   *ARENA_PUSH(p->arena, &channel->fields) = type;
   const uint64_t n = (uint64_t)channel->n_scalars + promela_count_scalars(&type);
-  channel->n_scalars = n > UINT32_MAX ? UINT32_MAX : (uint32_t)n;
+  channel->n_scalars = (uint32_t)MIN_OF(n, UINT32_MAX);
   return true;
 }
 

@@ -408,8 +408,8 @@ static void do_other(struct promela_preprocessor *pp, const struct promela_token
     *ARENA_PUSH(pp->arena, &pp->once) = where.source->name;
   } else if (word->kind != PROMELA_T_NUMBER && !promela_token_is(word, "line") &&
              !promela_token_is(word, "pragma") && !promela_token_is(word, "ident")) {
-    promela_pp_fail(pp, where, "there is no directive #%.*s",
-                    (int)(word->length < 40 ? word->length : 40), word->text);
+    promela_pp_fail(pp, where, "there is no directive #%.*s", (int)MIN_OF(word->length, 40),
+                    word->text);
   }
 }
 

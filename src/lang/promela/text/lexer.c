@@ -7,6 +7,8 @@
  */
 #include "lang/promela/text/token.h"
 
+#include "base/ascii.h"
+
 #include <string.h>
 
 struct punctuator {
@@ -49,20 +51,6 @@ enum ir_expr_kind promela_binary_operator(enum promela_token_kind token) {
       [PROMELA_T_BOR] = IR_BOR,   [PROMELA_T_AND] = IR_AND,     [PROMELA_T_OR] = IR_OR,
   };
   return kind[token];
-}
-
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-
-static bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
-
-static bool is_name_start(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_';
-}
-
-static bool is_name_part(char c) {
-  return is_name_start(c) || is_digit(c);
 }
 
 /* LF, CR LF, or a lone CR as in old files. */
@@ -148,7 +136,7 @@ static void skip_blanks(struct promela_lexer *x, struct promela_token *token) {
 /* Sets the token's text and span from `begin` to the cursor. The text omits splices. */
 static void set_spelling(const struct promela_lexer *x, uint32_t begin,
                          struct promela_token *token) {
-  uint32_t end = x->at < x->source->length ? x->at : x->source->length;
+  uint32_t end = MIN_OF(x->at, x->source->length);
   const char *text = x->source->text;
   if (end > begin && memchr(text + begin, '\\', end - begin) != NULL) {
     char *copy = arena_alloc(x->arena, end - begin + 1);
@@ -169,7 +157,7 @@ static void set_spelling(const struct promela_lexer *x, uint32_t begin,
 }
 
 static void lex_name(struct promela_lexer *x, struct promela_token *token, uint32_t begin) {
-  while (is_name_part(current_char(x)))
+  while (ascii_is_name_part(current_char(x)))
     next_byte(x);
   set_spelling(x, begin, token);
   token->kind = PROMELA_T_NAME;
@@ -203,7 +191,7 @@ static void lex_quoted(struct promela_lexer *x, struct promela_token *token, uin
 static bool lex_punctuator(struct promela_lexer *x, struct promela_token *token,
                            uint32_t begin) {
   const char c = current_char(x);
-  for (size_t i = 0; i < COUNT(punctuators); i++) {
+  for (size_t i = 0; i < COUNT_OF(punctuators); i++) {
     if (punctuators[i].text[0] != c ||
         (punctuators[i].text[1] != '\0' && punctuators[i].text[1] != next_char(x)))
       continue;
@@ -238,7 +226,7 @@ struct promela_token promela_lex(struct promela_lexer *x) {
   struct promela_token token = {.newline = x->at == 0};
   x->at = skip_splices(x, x->at);
   skip_blanks(x, &token);
-  const uint32_t begin = x->at < x->source->length ? x->at : x->source->length;
+  const uint32_t begin = MIN_OF(x->at, x->source->length);
   token.text = x->source->text + begin;
   for (uint32_t i = x->last_end; i < begin && !token.on_later_line; i++)
     token.on_later_line = is_line_end(x->source->text[i]);
@@ -248,10 +236,10 @@ struct promela_token promela_lex(struct promela_lexer *x) {
     return token;
   }
   const char c = current_char(x);
-  if (is_name_start(c)) {
+  if (ascii_is_name_start(c)) {
     lex_name(x, &token, begin);
-  } else if (is_digit(c)) {
-    while (is_name_part(current_char(x)))
+  } else if (ascii_is_digit(c)) {
+    while (ascii_is_name_part(current_char(x)))
       next_byte(x);
     set_spelling(x, begin, &token);
     token.kind = PROMELA_T_NUMBER;
@@ -268,9 +256,9 @@ struct promela_token promela_lex(struct promela_lexer *x) {
 const char *promela_token_name(enum promela_token_kind kind) {
   static const char *const names[] = {"the end",     "a name",   "a number",
                                       "a character", "a string", "this byte"};
-  if (kind < COUNT(names))
+  if (kind < COUNT_OF(names))
     return names[kind];
-  for (size_t i = 0; i < COUNT(punctuators); i++)
+  for (size_t i = 0; i < COUNT_OF(punctuators); i++)
     if (punctuators[i].kind == kind)
       return punctuators[i].text;
   return promela_keyword_name(kind);

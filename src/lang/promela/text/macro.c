@@ -68,7 +68,7 @@ static struct promela_token stringify(struct promela_preprocessor *pp,
 static bool is_c_token(const char *text) {
   static const char *const assignments[] = {
       "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=", "<<=", ">>="};
-  for (size_t i = 0; i < sizeof assignments / sizeof *assignments; i++)
+  for (size_t i = 0; i < COUNT_OF(assignments); i++)
     if (strcmp(text, assignments[i]) == 0)
       return true;
   if (!isdigit((unsigned char)text[text[0] == '.' ? 1 : 0]))
@@ -95,8 +95,8 @@ static void paste(struct promela_preprocessor *pp, struct promela_token *left,
     token.kind = PROMELA_T_OTHER;
   if (token.kind == PROMELA_T_OTHER && !is_c_token(text)) {
     promela_pp_fail(pp, where, "'##' joins '%.*s' and '%.*s' into an invalid token",
-                    (int)(left->length < 40 ? left->length : 40), left->text,
-                    (int)(right->length < 40 ? right->length : 40), right->text);
+                    (int)MIN_OF(left->length, 40), left->text, (int)MIN_OF(right->length, 40),
+                    right->text);
     return;
   }
   left->kind = token.kind;
@@ -361,7 +361,7 @@ static enum promela_token_kind read_argument(struct promela_preprocessor *pp,
     if (token.kind == PROMELA_T_END)
       promela_pp_fail(pp, use->position.span,
                       "the arguments of macro '%.*s' are never closed by ')'",
-                      (int)(use->length < 40 ? use->length : 40), use->text);
+                      (int)MIN_OF(use->length, 40), use->text);
     if (pp->failed || !count_work(pp, 1, use))
       return PROMELA_T_END;
     pp->args_span_lines |= token.on_later_line;

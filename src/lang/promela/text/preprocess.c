@@ -2,7 +2,8 @@
  * expands the text, and warns of -D macros that were never used. */
 #include "lang/promela/text/preprocess.h"
 
-#include <ctype.h>
+#include "base/ascii.h"
+
 #include <string.h>
 #include <strings.h>
 
@@ -65,7 +66,7 @@ static const char *option_for_pan_macro(const char *name) {
       {"NP", "--property progress"},    {"NOCLAIM", "--claim none"},
       {"NOREDUCE", "--reduce none"},    {"BFS", "--order bfs"},
       {"XUSAFE", "--no-xr-xs"}};
-  for (size_t i = 0; i < sizeof option / sizeof *option; i++)
+  for (size_t i = 0; i < COUNT_OF(option); i++)
     if (strcmp(name, option[i][0]) == 0)
       return option[i][1];
   return NULL;
@@ -124,7 +125,7 @@ static void mark_used(struct promela_preprocessor *pp, const char *name, uint32_
 static void mark_later_uses(struct promela_preprocessor *pp) {
   for (const char *at = pp->options.later; at != NULL && *at != '\0';) {
     uint32_t length = 0;
-    while (isalnum((unsigned char)at[length]) || at[length] == '_')
+    while (ascii_is_name_part(at[length]))
       length++;
     mark_used(pp, at, length, 0);
     at += length > 0 ? length : 1;

@@ -79,12 +79,10 @@ static const struct keyword keywords[] = {
     {"xs", PROMELA_T_XS},
 };
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-
 /* `text` need not end in a NUL. */
 enum promela_token_kind promela_keyword(const char *text, uint32_t length) {
   size_t low = 0;
-  size_t high = COUNT(keywords);
+  size_t high = COUNT_OF(keywords);
   while (low < high) {
     const size_t middle = low + (high - low) / 2;
     int order = strncmp(text, keywords[middle].text, length);
@@ -101,7 +99,7 @@ enum promela_token_kind promela_keyword(const char *text, uint32_t length) {
 }
 
 const char *promela_keyword_name(enum promela_token_kind kind) {
-  for (size_t i = 0; i < COUNT(keywords); i++)
+  for (size_t i = 0; i < COUNT_OF(keywords); i++)
     if (keywords[i].kind == kind)
       return keywords[i].text;
   return "?";

@@ -159,7 +159,7 @@ static void undo_evaluate(struct pred_gen *b, const struct small_step *step) {
   bool certain;
   while (!b->unreachable && !b->unsupported &&
          pred_unknown_in(b, step->expr, &certain) != NULL) {
-    const uint32_t solved = pred_solve(b, step->expr, t->text, own < bits ? own : bits);
+    const uint32_t solved = pred_solve(b, step->expr, t->text, MIN_OF(own, bits));
     if (solved == bits || (solved == 0 && pred_invert(b, step->expr, step->type, t)))
       return;
     if (solved == 0)

@@ -425,7 +425,7 @@ static void multiply(struct pred_gen *b) {
     snprintf(product.at, sizeof product.at, "ways%u", b->names++);
     if (max > UINT16_MAX)
       emit_line(b->e, "if (%s > %u) return TS_NONE;", product.at, UINT16_MAX);
-    max = max > UINT16_MAX ? UINT16_MAX : max;
+    max = MIN_OF(max, UINT16_MAX);
   }
   emit_line(b->e, "n += %s;", product.at);
 }

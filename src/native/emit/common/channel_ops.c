@@ -264,7 +264,7 @@ void emit_rv_resets(struct emit *e, const struct ir_edge *edge) {
     return;
   emit_line(e, "run->n_zeroes = %u;", n);
   e->helpers |= EMIT_ZEROES;
-  e->max_zeroes = n > e->max_zeroes ? n : e->max_zeroes;
+  e->max_zeroes = MAX_OF(n, e->max_zeroes);
 }
 
 void emit_rv_receive(struct emit *e, const struct emit_context *in,

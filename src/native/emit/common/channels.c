@@ -203,7 +203,7 @@ const char *emit_chan_count(char *out, size_t size, const struct emit_chan_ref *
 }
 
 uint32_t emit_used_values(const struct ir_operation *o, const struct ir_channel *c) {
-  return o->n_values < c->n_fields ? o->n_values : c->n_fields;
+  return MIN_OF(o->n_values, c->n_fields);
 }
 
 /* ---- conditions ---- */

@@ -216,10 +216,6 @@ static bool is_single(struct ir_range r) {
   return r.low == r.high;
 }
 
-static uint32_t max_of(uint32_t a, uint32_t b) {
-  return a > b ? a : b;
-}
-
 static uint32_t lower_unary(struct emit *e, const struct emit_context *in,
                             const struct ir_expr *x) {
   uint32_t height;
@@ -281,7 +277,7 @@ static uint32_t lower_call(struct emit *e, const struct emit_context *in,
   uint32_t height = lower(e, in, x->a, false);
   if (x->b != NULL) {
     put(e, ", ");
-    height = max_of(height, lower_checked(e, in, x));
+    height = MAX_OF(height, lower_checked(e, in, x));
   }
   put(e, ")");
   return 1 + height;
@@ -295,7 +291,7 @@ static uint32_t lower_binary(struct emit *e, const struct emit_context *in,
   put(e, is_unsigned ? "(int32_t)((uint32_t)" : "");
   uint32_t height = lower(e, in, x->a, false);
   text_printf(&e->expr, wraps ? " %s (uint32_t)" : " %s ", ir_operators[x->kind].spelling);
-  height = max_of(height, lower_checked(e, in, x));
+  height = MAX_OF(height, lower_checked(e, in, x));
   put(e, is_unsigned ? ")" : "");
   return 1 + height;
 }
@@ -351,7 +347,7 @@ static uint32_t lower_lazy(struct emit *e, const struct emit_context *in,
   put(e, x->kind == IR_AND ? " && " : " || ");
   size_t right = e->expr.length;
   e->depth++;
-  height = 1 + max_of(height, lower_truth(e, in, x->b, false));
+  height = 1 + MAX_OF(height, lower_truth(e, in, x->b, false));
   e->depth--;
   if (e->out->length == at.for_b)
     return height;
@@ -382,12 +378,12 @@ static uint32_t lower_condition(struct emit *e, const struct emit_context *in,
   put(e, " ? ");
   at.b = e->expr.length;
   e->depth++;
-  height = max_of(height, lower(e, in, x->b, false));
+  height = MAX_OF(height, lower(e, in, x->b, false));
   at.b_end = e->expr.length;
   at.for_c = e->out->length;
   put(e, " : ");
   at.c = e->expr.length;
-  height = max_of(height, lower(e, in, x->c, false));
+  height = MAX_OF(height, lower(e, in, x->c, false));
   e->depth--;
   at.c_end = e->expr.length;
   return e->out->length == at.for_b ? 1 + height : branch(e, &at);

@@ -41,7 +41,7 @@ static const struct {
 /* True if one of the names on the line is used, or if the line has no names. */
 static bool is_used(const char *line, const char *end, unsigned used) {
   bool any = false;
-  for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+  for (size_t i = 0; i < COUNT_OF(names); i++) {
     size_t n = strlen(names[i].name);
     for (const char *at = line; at + n <= end; at++) {
       if (memcmp(at, names[i].name, n) != 0 || at[-1] != ' ' || (at + n < end && at[n] != ' '))

@@ -13,6 +13,7 @@
  */
 #include "native/emit/common/shared_cases.h"
 
+#include "base/ascii.h"
 #include "base/hash_table.h"
 
 #include <stdio.h>
@@ -80,16 +81,8 @@ void emit_fold_switch(struct emit *e, const struct emit_fold *f, const char *loc
 
 /* ---- splitting code into a pattern and numbers ---- */
 
-static bool is_digit(char c) {
-  return c >= '0' && c <= '9';
-}
-
 static bool is_lowercase(char c) {
   return c >= 'a' && c <= 'z';
-}
-
-static bool is_part_of_word(char c) {
-  return is_digit(c) || is_lowercase(c) || (c >= 'A' && c <= 'Z') || c == '_';
 }
 
 static void put(struct emit_fold *f, const char *text, size_t length) {
@@ -112,7 +105,7 @@ static uint64_t read_digits(const char *text, size_t length) {
 static void put_number(struct emit_fold *f, const char *text, size_t length) {
   bool is_unsigned = text[length - 1] == 'u';
   size_t digits = 0;
-  while (digits < length && is_digit(text[digits]))
+  while (digits < length && ascii_is_digit(text[digits]))
     digits++;
   uint64_t value = read_digits(text, digits);
   if (digits + (is_unsigned ? 1 : 0) != length ||
@@ -130,7 +123,7 @@ static void put_word(struct emit_fold *f, const char *text, size_t length, uint3
   while (stem < length && is_lowercase(text[stem]))
     stem++;
   size_t end = stem + 1;
-  while (end < length && is_digit(text[end]))
+  while (end < length && ascii_is_digit(text[end]))
     end++;
   if (stem == 0 || stem + 1 >= length || text[stem] != 'L' || end != length) {
     put(f, text, length);
@@ -161,9 +154,9 @@ static void split_code(struct emit_fold *f, const char *at, const char *end, uin
   at = skip_blank(at, end);
   while (at < end) {
     const char *next = at + 1;
-    while (is_part_of_word(*at) && next < end && is_part_of_word(*next))
+    while (ascii_is_name_part(*at) && next < end && ascii_is_name_part(*next))
       next++;
-    if (is_digit(*at))
+    if (ascii_is_digit(*at))
       put_number(f, at, (size_t)(next - at));
     else
       put_word(f, at, (size_t)(next - at), label);
@@ -271,7 +264,7 @@ static void print_pattern(struct text *out, const struct emit_fold *f, const str
       i++;
     } else if (*at == MARK_LABEL) {
       size_t n = 1;
-      while (at + n < end && is_digit(at[n]))
+      while (at + n < end && ascii_is_digit(at[n]))
         n++;
       text_printf(out, "%u", p->first_label + (uint32_t)read_digits(at + 1, n - 1));
       at += n - 1;
@@ -303,8 +296,7 @@ void emit_fold_close(struct emit *e, struct emit_fold *f) {
   const uint32_t n_locations = f->process->n_locations;
   uint32_t *row = ARENA_ARRAY(f->arena, n_locations, uint32_t), n_rows = 1, max_numbers = 0;
   for (uint32_t i = 0; i < f->patterns.n; i++)
-    max_numbers =
-        f->patterns.at[i].n_numbers > max_numbers ? f->patterns.at[i].n_numbers : max_numbers;
+    max_numbers = MAX_OF(f->patterns.at[i].n_numbers, max_numbers);
   struct columns c = {.of = ARENA_ARRAY(f->arena, max_numbers, uint32_t),
                       .number = ARENA_ARRAY(f->arena, max_numbers + (size_t)1, uint32_t)};
   text_printf(&e->tables, "static const uint32_t rows_%s_%u[] = {0,\n", f->name,

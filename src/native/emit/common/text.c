@@ -7,6 +7,8 @@
  */
 #include "native/emit/emit.h"
 
+#include "base/ascii.h"
+
 #include <stdio.h>
 #include <string.h>
 
@@ -53,15 +55,11 @@ void emit_insert(struct emit *e, size_t at, const char *format, ...) {
   rotate(e->out, at, middle);
 }
 
-static bool is_part_of_name(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_';
-}
-
 /* True if `word` occurs after position `at` as an identifier, other than after "->". */
 static bool is_mentioned(const struct text *t, size_t at, const char *word) {
   size_t n = strlen(word);
   for (const char *p = t->at + at; (p = strstr(p, word)) != NULL; p += n)
-    if (!is_part_of_name(p[-1]) && !is_part_of_name(p[n]) && strncmp(p - 1, ">", 1) != 0)
+    if (!ascii_is_name_part(p[-1]) && !ascii_is_name_part(p[n]) && strncmp(p - 1, ">", 1) != 0)
       return true;
   return false;
 }
@@ -96,7 +94,7 @@ void emit_statement(struct emit *e, const char *head, size_t from, const char *t
 static bool is_plain(const char *name) {
   size_t n = 0;
   for (; name[n] && n <= MAX_NAME_LENGTH; n++) {
-    if (!is_part_of_name(name[n]))
+    if (!ascii_is_name_part(name[n]))
       return false;
   }
   return n && n <= MAX_NAME_LENGTH;

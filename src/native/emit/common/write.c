@@ -227,7 +227,7 @@ void emit_transfer(struct emit *e, const struct emit_context *in, const struct i
                    const struct ir_edge *receiver) {
   size_t from = e->expr.length;
   struct pending *value = sent_values(e, in, sender);
-  uint32_t n = sender->n_values < receiver->n_values ? sender->n_values : receiver->n_values;
+  uint32_t n = MIN_OF(sender->n_values, receiver->n_values);
   store_values(e, in, receiver, value, n);
   emit_drop(e, from);
 }

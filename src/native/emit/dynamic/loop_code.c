@@ -240,7 +240,7 @@ static void add_loop(struct emit *e, struct loop_code *c, const uint32_t *edge, 
   struct call *call = ARENA_NEW(e->arena, struct call);
   for (uint32_t i = 0; i < n; i++) {
     const uint32_t k = index_of(c, edge_of(&l, i));
-    l.first_statement = k < l.first_statement ? k : l.first_statement;
+    l.first_statement = MIN_OF(k, l.first_statement);
     call->changes_globals |= emit_changes_globals(e, edge_of(&l, i));
     if (c->is_head[edge_of(&l, i)->from])
       c->call[edge_of(&l, i)->from] = call;

@@ -12,7 +12,7 @@ enum {
 
 static uint32_t held_rows(const struct ts_shape *shape) {
   const uint32_t rows = STACK_BYTES / ts_stride(shape);
-  return rows < MIN_HELD ? MIN_HELD : rows > MAX_HELD ? MAX_HELD : rows;
+  return rows < MIN_HELD ? MIN_HELD : MIN_OF(MAX_HELD, rows);
 }
 
 /* An entry takes at most 32 bytes besides its row. */

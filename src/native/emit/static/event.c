@@ -32,7 +32,7 @@ uint64_t emit_changed(const struct emit *e, uint32_t action) {
   for (sets_begin(&walk, e->shape, &e->shape->writes, action); sets_next(&walk, &range);)
     for (uint32_t i = range.first; i < range.first + range.n; i++) {
       uint32_t c = e->shape->variable[e->shape->slot[i].variable].component;
-      mask |= UINT64_C(1) << (c < 63 ? c : 63);
+      mask |= UINT64_C(1) << MIN_OF(c, 63);
     }
   return mask;
 }

@@ -107,7 +107,7 @@ static uint32_t max_edges(const struct emit *e, uint32_t p) {
     bool same =
         i > e->actions->first[p] && e->actions->at[i - 1].move->edge->from == edge->from;
     here = same ? here + 1 : 1;
-    max = here > max ? here : max;
+    max = MAX_OF(here, max);
   }
   return max;
 }

@@ -41,7 +41,7 @@ static bool is_key(const struct index_key *key, uint32_t slot, int32_t offset) {
 static void add_key(struct index_keys *keys, uint32_t slot, int32_t offset, uint32_t length) {
   for (uint32_t i = 0; i < keys->n; i++)
     if (is_key(&keys->key[i], slot, offset)) {
-      keys->key[i].length = length > keys->key[i].length ? length : keys->key[i].length;
+      keys->key[i].length = MAX_OF(length, keys->key[i].length);
       return;
     }
   if (keys->n < MAX_INDEX_KEYS)

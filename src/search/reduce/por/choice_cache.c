@@ -83,7 +83,7 @@ bool choice_cache_open(struct choice_cache *r, const struct ts_shape *shape,
       r->rate[i].off = true;
     return true;
   }
-  r->max_controls = KEYS / r->n_words < CONTROLS ? KEYS / r->n_words : CONTROLS;
+  r->max_controls = MIN_OF(KEYS / r->n_words, CONTROLS);
   r->key = alloc_array(r, KEYS, sizeof *r->key);
   r->controls = alloc_array(r, CONTROLS, sizeof *r->controls);
   r->events = alloc_array(r, EVENTS, sizeof *r->events);

@@ -204,10 +204,10 @@ static void judge(struct cost_model *m) {
   m->lost = 0;
   m->judged = m->expanded;
   memset(m->filter, 0, sizeof m->filter);
-  uint64_t more = 3 * m->expanded < NEXT_JUDGE ? 3 * m->expanded : NEXT_JUDGE;
+  uint64_t more = MIN_OF(3 * m->expanded, NEXT_JUDGE);
   m->notes_until = m->expanded + more / 3;
   m->judge_at = m->expanded + more;
-  m->sample = 2 * m->sample < m->max_sample ? 2 * m->sample : m->max_sample;
+  m->sample = MIN_OF(2 * m->sample, m->max_sample);
 }
 
 void cost_model_update(struct cost_model *m) {

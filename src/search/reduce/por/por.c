@@ -362,7 +362,7 @@ static void find_sets(struct reduction *r, bool best_only) {
       closed |= UINT64_C(1) << i;
     if (events < all)
       insert_set(r, set, events);
-    fewest = events < fewest ? events : fewest;
+    fewest = MIN_OF(events, fewest);
   }
 }
 

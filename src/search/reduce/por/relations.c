@@ -30,7 +30,7 @@ static void close_all_rows(struct relations *r) {
   struct step_matrix *rows[] = {&r->conflicts,      &r->enablers, &r->mismatch_enablers,
                                 &r->guard_enablers, &r->incoming, &r->reachable,
                                 &r->restarts};
-  for (uint32_t i = 0; i < sizeof rows / sizeof *rows; i++)
+  for (uint32_t i = 0; i < COUNT_OF(rows); i++)
     close_rows(r, rows[i]);
 }
 

@@ -31,8 +31,7 @@ void queue_proviso_add(struct queue_proviso *q, uint64_t number, struct budget *
 
 void queue_proviso_advance(struct queue_proviso *q, uint64_t number, struct budget *budget) {
   for (uint64_t i = q->next; i < number; i += 64 - i % 64)
-    add_bits(q, i / 64, bits_lowest(number - i < 64 ? (uint32_t)(number - i) : 64) << i % 64,
-             budget);
+    add_bits(q, i / 64, bits_lowest((uint32_t)MIN_OF(number - i, 64)) << i % 64, budget);
   q->next = number + 1;
 }
 

@@ -9,7 +9,7 @@
 enum { FIRST = 16 };
 
 static uint64_t n_first_of(const struct reduced_segment *segment) {
-  return segment->n < FIRST ? segment->n : FIRST;
+  return MIN_OF(segment->n, FIRST);
 }
 
 void stack_proviso_free(struct stack_proviso *s) {
