@@ -12,9 +12,9 @@
 
 struct disk {
   const char *folder;
-  uint64_t limit; /* bytes; 0 becomes half of the folder's free space, */
-  uint64_t parts; /* divided by this, unless it is 0, */
-  uint64_t cap;   /* and at most this, likewise */
+  uint64_t limit; /* bytes; 0: the default, half of the folder's free space */
+  uint64_t parts; /* divides the default limit, unless it is 0 */
+  uint64_t cap;   /* bounds the default limit, unless it is 0 */
   uint64_t room;  /* the limit, or less if the file system or `ulimit -f` allows less */
   uint64_t used, peak;
   int error;          /* the first errno, or one of those below; 0: none */
@@ -46,8 +46,8 @@ struct disk_file {
   struct disk *disk;
   int fd;
   bool is_open;
-  uint64_t size;              /* of the data that were appended */
-  uint64_t last_checksum;     /* of the last block, until that is full */
+  uint64_t size;              /* the bytes that were appended */
+  uint64_t last_checksum;     /* covers the last block, until that is full */
   uint64_t extent, discarded; /* bytes of the file, and those at its start that take no space */
 };
 

@@ -68,7 +68,7 @@ static _Thread_local struct {
   struct guard *lasting;            /* the innermost guard at the last poll */
   unsigned entered, entered_before; /* calls begun: now, and at the last poll */
   struct guard_stop stop;
-  double overdue_at; /* or 0 */
+  double overdue_at; /* 0: not set */
   struct guard_thread *thread;
   unsigned round;
   bool is_loading;

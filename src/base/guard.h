@@ -28,7 +28,7 @@ enum guard_crash {
 struct guard_stop {
   bool (*must_stop)(void *context);
   void *context;
-  bool spares_replays; /* it is not for guard_ends_replay() */
+  bool spares_replays; /* guard_ends_replay() ignores this stop */
 };
 
 /* A message for each kind of crash, without a source position. */

@@ -14,7 +14,7 @@ enum include_kind { INCLUDE_PLAIN, INCLUDE_NEXT, INCLUDE_IMPORT };
 /* One directive. To iterate, set `end` to the text and all else to zero. */
 struct include {
   const char *begin, *end; /* from the # to the end of the file's name */
-  const char *hidden_end;  /* of the latest comment or literal */
+  const char *hidden_end;  /* the end of the latest comment or literal */
   enum include_kind kind;
   bool is_hidden;  /* it stands in a comment or a literal */
   bool is_bare;    /* it is `include`, blanks and a name, with no comment or continued line */

@@ -90,9 +90,9 @@ struct reader {
   iconv_t converter;
   struct text line;
   uint32_t n_lines;
-  uint64_t n_crs; /* that came last; the first of them has ended a line */
+  uint64_t n_crs; /* trailing CRs; the first has ended a line */
   bool has_ended;
-  size_t n_bytes; /* in `block` */
+  size_t n_bytes; /* the bytes in `block` */
   char block[BLOCK_BYTES], converted[BLOCK_BYTES / 2 * 3];
 };
 

@@ -25,7 +25,7 @@ struct entry {
 
 static struct {
   pid_t owner; /* 0: no copies are kept */
-  int file;    /* or -1 */
+  int file;    /* -1: none */
 } copies;
 
 static const char no_copy[] =

@@ -34,7 +34,7 @@ struct record_field {
 struct record_blob {
   void *at;
   uint32_t bytes;
-  struct budget *budget; /* of `at`, as BUDGET_STORE; set it before reading */
+  struct budget *budget; /* charged for `at`, as BUDGET_STORE; set it before reading */
 };
 
 #define RECORD_BLOB(type, name, member)                                                        \
@@ -48,7 +48,7 @@ void record_blob_free(struct record_blob *);
 struct record {
   const struct record_field *field;
   uint32_t n;
-  uint32_t old_bytes; /* of the struct in files without names */
+  uint32_t old_bytes; /* the struct's size in files without names */
 };
 
 #define RECORD(fields, old_bytes) (&(const struct record){fields, COUNT_OF(fields), old_bytes})

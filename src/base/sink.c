@@ -48,15 +48,15 @@ struct sink {
   struct budget *budget;
   enum direction direction;
   bool failed, is_unnamed, is_stopped;
-  int32_t (*stops)(void *context); /* or NULL */
+  int32_t (*stops)(void *context); /* may be NULL */
   void *context;
   int file; /* being read */
   const char *path;
   struct staged staged; /* being written */
-  FILE *stream;         /* in place of those two, or NULL */
+  FILE *stream;         /* replaces `path` and `staged`; or NULL */
   uint64_t done;        /* bytes written or read */
   uint64_t before;      /* the payload of the blocks that were read before this one */
-  uint64_t check;       /* of that block */
+  uint64_t check;       /* the checksum of the current block */
   uint32_t serial;
   /* in the buffer: the next byte to write or read; the end of the bytes to read */
   uint32_t at, end;

@@ -18,7 +18,7 @@ struct source {
   const struct source *earlier; /* the previous source read into the same arena */
   /* original bytes of a pipe or standard input, which cannot be reread */
   const struct source *uncleaned;
-  uint64_t device, inode; /* of the file it was read from */
+  uint64_t device, inode; /* identify the file it was read from */
   bool was_cleaned;       /* cleaning changed its bytes */
   bool is_exact; /* it is read without cleaning, and so are the files that it includes */
 };

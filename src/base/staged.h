@@ -11,7 +11,7 @@
 struct staged {
   char *target;    /* with links resolved; NULL if nothing is staged */
   char *temporary; /* NULL while the file has no name */
-  int file;        /* to write to */
+  int file;        /* the descriptor to write to */
 };
 
 /* The path at the end of a chain of symbolic links, which need not exist. The caller frees it.

@@ -28,12 +28,12 @@ bool terminal_is(FILE *);
 
 struct terminal_fold {
   struct system_filter filter; /* must be first */
-  int to;                      /* or -1, to count the rows instead of writing them */
+  int to;                      /* a descriptor; -1: count the rows instead of writing them */
   uint32_t columns;
-  uint32_t row, column; /* that the counting has reached */
+  uint32_t row, column; /* the position that counting has reached */
   bool after_colon;     /* the previous line ended in a colon */
   bool is_begun;        /* part of this line has already been written */
-  bool has_status;      /* that part is a status line */
+  bool has_status;      /* what was written of this line is a status line */
 };
 
 /* Replaces stdout or stderr by a stream that wraps lines at `columns`, if the C library can.

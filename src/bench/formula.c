@@ -18,7 +18,7 @@ struct reader {
   const char *problem;               /* the first error */
   const char *where;
   uint32_t depth;
-  bool repeating; /* within min, max or median */
+  bool repeating; /* the parser is within min, max or median */
 };
 
 static struct formula_value read_formula(struct reader *r);

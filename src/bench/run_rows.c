@@ -35,7 +35,7 @@ enum build_state { BUILD_PENDING, BUILD_DONE, BUILD_FAILED };
 
 struct worker {
   const struct bench_job *job;
-  struct arena *arena; /* for the whole job */
+  struct arena *arena; /* lasts for the whole job */
   const struct results *done;
   FILE *file;
   char folder[256], program[4096];
@@ -290,7 +290,7 @@ static void report_failure(struct worker *w, const char *what, const char *detai
 
 /* ---- one run ---- */
 
-struct paths { /* of one row */
+struct paths { /* the files of one row */
   char folder[320], out[352], err[352], json[352];
 };
 

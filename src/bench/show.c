@@ -14,7 +14,7 @@
 struct entry { /* a row and its runs */
   const struct show *show;
   const struct plan_row *row;
-  const struct results_run **run; /* those that ended properly */
+  const struct results_run **run; /* the runs that ended properly */
   uint32_t n, fastest;
   /* the first failed run, or else the last one; NULL if none ran */
   const struct results_run *last;

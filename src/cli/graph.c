@@ -42,7 +42,7 @@ struct explore {
   struct store_work *work;
   struct hash *hash;
   struct expand expand;
-  struct ts *product; /* of the model and a claim, or NULL */
+  struct ts *product; /* the model with a claim, or NULL */
   uint8_t *row;       /* the state being expanded */
   uint64_t limit;     /* states that may be shown */
   /* --depth and --around were given; with neither, all states are shown */

@@ -56,7 +56,7 @@ struct foreign_request {
   enum native_compiler compiler;
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
-  uint64_t hash; /* of everything that affects the model's meaning */
+  uint64_t hash; /* covers everything that affects the model's meaning */
 };
 
 /* Compiles or loads the model and validates its description. The result lives in the arena, and
@@ -66,7 +66,7 @@ struct foreign *foreign_open(struct arena *, struct diag *, const struct foreign
 /* The properties of the command line. `exprs` must have been compiled for this model. */
 struct foreign_properties {
   const struct foreign_exprs *exprs;
-  const char *const *text; /* of each expression: invariants, then measures, then atoms */
+  const char *const *text; /* by expression: invariants, then measures, then atoms */
   uint32_t n_invariants, n_measures, n_atoms;
   const struct claim *claim;
   uint32_t n_claims;

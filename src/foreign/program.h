@@ -9,11 +9,11 @@ struct users_code;
 
 struct program_request {
   const struct users_code **code; /* gets the loaded code, unless it is NULL */
-  const char *path;               /* of the text, for messages and #include */
+  const char *path;               /* the text's file, for messages and #include */
   const char *text;               /* C, or the bytes of a shared object */
   size_t length;
   bool is_object;
-  const char *symbol;   /* of the exported structure, whose first word is its version */
+  const char *symbol;   /* names the exported structure, whose first word is its version */
   uint32_t abi, oldest; /* the current version, and the oldest accepted one (0: no older one) */
   uint32_t flags;       /* bits of that word that are not part of the version */
   const char *const *define; /* "NAME" or "NAME=VALUE" */

@@ -23,7 +23,7 @@ struct successor_call {
   bool has_begun, is_done;  /* `at` is valid; further successors are ignored */
   bool is_full;
   bool is_recorded;
-  uint64_t result; /* if so: a hash of all that the model has reported */
+  uint64_t result; /* with is_recorded: a hash of all that the model has reported */
 };
 
 static bool wants_result(const struct foreign *f) {

@@ -26,7 +26,7 @@ struct ir_view {
   uint32_t number; /* index in ir_embedded.views */
   uint32_t first, n;
   bool is_array;      /* the member is an array of n */
-  bool is_field;      /* of a struct of the model */
+  bool is_field;      /* it is a field of a struct of the model */
   bool is_opaque;     /* declared by C; n is its whole length, once that is known */
   bool always_copied; /* even if not named, since the user's functions may use it */
   bool escapes;       /* C may keep a pointer to it: copied for every fragment and instance */
@@ -54,7 +54,7 @@ struct ir_c_state {
 struct ir_c_hidden {
   const char *name;
   bool is_doubtful; /* C may have something else of that name; the compiler decides */
-  bool is_apart;    /* it has, so the macro is left out */
+  bool is_apart;    /* C has something else of that name, so the macro is left out */
 };
 
 /* A c_code statement or a c_expr. */
@@ -65,7 +65,7 @@ struct ir_fragment {
   const char *precondition; /* a model error if it is 0; or NULL */
   bool is_expression;
   bool is_start;                    /* a start effect, which initialises a c_state */
-  const struct ir_process *process; /* whose variables it may name; NULL: none */
+  const struct ir_process *process; /* the process whose variables it may name; NULL: none */
   uint32_t n_views;
   struct ir_view *const *view; /* what it may read and, unless it is an expression, write */
 };
@@ -107,7 +107,7 @@ struct ir_embedded {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } words; /* that may name something outside the text */
+  } words; /* words that may name something outside the text */
   struct {
     const char **at;
     uint32_t n, capacity;
@@ -121,7 +121,7 @@ struct ir_embedded {
   bool calls_at_start;   /* an initial value or a c_track may call a function */
   bool names_input_file; /* it has a path that may stand for the standard input */
   bool names_random;     /* it names a random number function of the C library */
-  bool defines_random;   /* it has its own definition of one */
+  bool defines_random;   /* it defines a random number function itself */
   const struct ir_variable *claim_count; /* added to now._nr_pr, or NULL */
   void *loaded; /* the compiled text (native/fragments.c), or NULL until then */
 };

@@ -46,7 +46,7 @@ struct ir_model {
   const char *language;
   bool no_suspects; /* as in struct language_options */
   const struct source *source;
-  uint64_t hash;    /* of the text, the options and the invariants */
+  uint64_t hash;    /* covers the text, the options and the invariants */
   bool synchronous; /* all processes move at once (DVE: system sync) */
   bool deadlock_is_error;
   bool has_instances;   /* processes as in Promela; otherwise exactly one per template */
@@ -60,8 +60,8 @@ struct ir_model {
   bool wants_backward, wants_lists; /* predecessors are needed; so is code that lists them */
   const struct observed *assumed;   /* assumed in computing predecessors, or NULL */
   unsigned reductions;              /* enum ts_reduction: those to apply */
-  unsigned checked; /* likewise: not applied, but the self-check tests their facts */
-  unsigned applied; /* likewise: those that changed this model */
+  unsigned checked; /* enum ts_reduction: not applied, but the self-check tests their facts */
+  unsigned applied; /* enum ts_reduction: those that changed this model */
   enum ts_merging merging;
   bool removes_ended;   /* the youngest process is removed at once if it is at its end */
   bool is_distributed;  /* other ranks analyse it too, and must reach the same results */
@@ -100,8 +100,8 @@ struct ir_model {
   struct ir_atoms atoms; /* the atomic propositions of the claims */
   struct ir_changes changes;
   const struct ir_trace *trace; /* with instances only; NULL: none */
-  struct ir_monitor *monitor;   /* likewise */
-  const struct ts_weak *weak;   /* likewise; see weak/weak.h */
+  struct ir_monitor *monitor;   /* with instances only; NULL: none */
+  const struct ts_weak *weak;   /* with instances only; NULL: none. See weak/weak.h */
   struct ir_exclusives exclusives;
   struct ir_patch *patches;     /* what slicing has overwritten, latest first */
   struct ir_embedded *embedded; /* NULL: no embedded C */
@@ -217,7 +217,7 @@ struct ir_cell ir_channel_cell(const struct ir_channel *, uint32_t message, uint
 struct ir_move {
   const struct ir_process *process;
   const struct ir_edge *edge;
-  uint32_t number; /* of the process that moves, if the model has instances */
+  uint32_t number; /* the process that moves, if the model has instances */
 };
 
 struct ir_action {

@@ -17,7 +17,7 @@ enum ir_revision {
   IR_REVISION_2 = 2,
   IR_REVISION_3 = 4,
   IR_REVISION_4 = 8,
-  IR_REVISION_5 = 16, /* of weak memory */
+  IR_REVISION_5 = 16, /* concerns weak memory */
   IR_REVISION_6 = 32,
   /* A trail adds half the mask of those that apply to its hash of the model. */
   IR_LATER_REVISIONS =
@@ -26,7 +26,7 @@ enum ir_revision {
 
 struct legacy {
   unsigned unrevised;         /* enum ir_revision: those that do not apply */
-  bool keeps_formula_numbers; /* of before revision 1, whose other parts apply */
+  bool keeps_formula_numbers; /* as before revision 1, whose other parts apply */
   bool is_verbatim;           /* files are read without cleaning (base/source.h) */
   /* How the number of processes is bounded. Trails of format 1 may need a looser bound. */
   enum ir_live_bound { IR_LIVE_TIGHT, IR_LIVE_BY_LOCALS, IR_LIVE_UNBOUNDED } live_bound;

@@ -16,7 +16,7 @@ enum ir_operator_fact {
   IR_BOOLEAN = 8,        /* the result is 0 or 1 */
   IR_LAZY = 16,          /* a decides whether the other operands are evaluated */
   IR_COMMUTATIVE = 32,   /* in its result; the order of evaluation may still matter */
-  IR_ASSOCIATIVE = 64,   /* and it has a neutral element */
+  IR_ASSOCIATIVE = 64,   /* it also has a neutral element */
   IR_ZERO_ABSORBS = 128, /* the result is 0 if either operand is */
   IR_IN_C = 256,         /* C has it, with this spelling */
   IR_OUTCOMES = IR_LESS | IR_EQUAL | IR_GREATER,

@@ -97,17 +97,17 @@ struct ir_edge {
   struct ir_expr *const *value;
   bool late;      /* buffered: the operation follows the effects (DVE) */
   uint32_t token; /* identifies its statement, and grows along the expanded text */
-  const struct ir_operation *operation; /* on a channel value, or NULL; excludes `sync` */
+  const struct ir_operation *operation; /* uses a channel value; or NULL. Excludes `sync` */
   unsigned flags;                       /* enum ir_edge_flag */
   bool is_check;      /* an assertion that is meant to be executed, unlike assert(false) */
   bool has_arguments; /* `shown` is the span's text with an inline's arguments */
-  uint8_t role;       /* this and the next: as in struct ts_mover */
+  uint8_t role;       /* this and the next member: as in struct ts_mover */
   uint16_t n_entered;
   const struct ir_expr
       *selected;              /* for reports: the variable of a ts_mover.is_select, or NULL */
   const char *shown;          /* the statement's text if that is not the span's, or NULL */
   const char *key;            /* as in struct ts_mover */
-  const struct ts_call *call; /* likewise */
+  const struct ts_call *call; /* as in struct ts_mover */
   const char *sync_text;      /* the source text of `sync`, or NULL */
   /* 0, or the number of an escape sequence (`unless`). A location's edges are tried in order.
    * An executable edge with a number disables the later ones that have a different number */
@@ -151,7 +151,7 @@ struct ir_buffer {
 struct ir_process {
   const char *name;
   struct span span;
-  uint32_t index; /* in model->process */
+  uint32_t index; /* its index in model->process */
   uint32_t n_variables, n_locations, n_edges;
   struct ir_variable **variable;
   const struct ir_location *location;
@@ -165,7 +165,7 @@ struct ir_process {
   const struct ir_effect *start; /* created, once its variables and channels are set up */
   uint32_t n_cleared;            /* ir_clear_dead() added this many at the end of `start` */
   struct ir_expr *provided;      /* no edge is executable while this is 0; or NULL */
-  int32_t priority;              /* of the initial instances; `run` gives 1 by default */
+  int32_t priority;              /* the initial instances' priority; `run` gives 1 by default */
   bool is_deterministic;         /* a second executable edge at a location is a model error */
   bool is_property;              /* a property automaton, which is not part of the system */
   bool is_exempt;                /* fairness does not apply to its instances */
@@ -182,7 +182,7 @@ struct ir_process {
   uint32_t frame_bytes, frame_slot, frame_variable;
   uint32_t priority_offset; /* one byte, if the model uses priorities */
   uint32_t n_instances, n_own_channels;
-  uint32_t max_instances; /* that are ever created; IR_MAX_LIVE stands for any number */
+  uint32_t max_instances; /* bounds those ever created; IR_MAX_LIVE stands for any number */
   bool can_end;           /* an IR_ENDS edge is reachable in the control graph */
 };
 
@@ -202,7 +202,7 @@ static const struct ir_value ir_unknown = {0, false};
 struct ir_instance {
   struct ir_process *process;
   const struct ir_value *argument;     /* initial values of the parameters; NULL: unknown */
-  uint32_t first_slot, first_variable; /* of this frame, in the shape */
+  uint32_t first_slot, first_variable; /* where this frame begins in the shape */
   uint32_t first_action;               /* filled by ir_actions() */
   const struct ts_owner *owner;        /* filled by ir_layout() */
 };

@@ -114,8 +114,8 @@ struct ir_atoms {
 /* A reference to a label at which no process can be. */
 struct ir_dead_label {
   const char *name;
-  struct span span; /* of the label */
-  uint32_t claim;   /* that refers to it; TS_NONE: an invariant or a process */
+  struct span span;
+  uint32_t claim; /* the claim that refers to it; TS_NONE: an invariant or a process */
 };
 
 struct ir_dead_labels {
@@ -126,7 +126,7 @@ struct ir_dead_labels {
 struct ir_monitor {
   const struct ts_monitor *code;
   struct ir_variable state;
-  const struct ir_expr *element[2]; /* of that array */
+  const struct ir_expr *element[2]; /* the elements of `state` */
 };
 
 /* A numeric expression that the user wants evaluated in each state. */

@@ -27,12 +27,12 @@ struct ir_variable {
   const char *name;
   struct ts_scope scope; /* without an owner */
   struct span span;
-  const struct ts_call *call; /* whose body declares it, or NULL */
+  const struct ts_call *call; /* the call whose body declares it, or NULL */
   const struct ir_type *type;
   uint32_t length; /* elements; 1 for a scalar */
   bool is_array;
   const char *element;    /* arrays only: as in struct ts_variable */
-  const uint32_t *extent; /* likewise */
+  const uint32_t *extent; /* arrays only: as in struct ts_variable */
   /* never assigned, and not in the state vector. A constant array is a table in the code; a
    * scalar is folded, and listed only for its name */
   bool is_const;
@@ -58,7 +58,7 @@ struct ir_channel {
   uint32_t n_fields;
   const struct ir_type *const *field; /* a NULL entry is untyped: values pass unchanged */
   bool typed;
-  uint32_t index; /* in model->channel */
+  uint32_t index; /* its index in model->channel */
   /* In Promela, channels are values, numbered from 1: first the global ones in the order of
    * model->channel, then those of the live processes by process number. Each instance of
    * `owner` creates its own copy of the channel; a global channel has no owner. At creation,
@@ -178,8 +178,8 @@ enum ir_term {
 struct ir_expr {
   enum ir_expr_kind kind : 16;
   enum ir_term term : 4;
-  bool is_argument : 1; /* of an inline, so the spans of enclosing expressions do not show it */
-  bool is_in_macro : 1; /* so its span may be that of a whole call, or of a whole struct */
+  bool is_argument : 1; /* it is an inline's argument, so enclosing spans do not show it */
+  bool is_in_macro : 1; /* its span may be that of a whole macro call, or of a whole struct */
   bool is_restored : 1; /* `a ^ b` that stands for the constant variable a (opt/slice.c) */
   bool is_load : 1;     /* a COND that stands for the variable or element c (weak/weak.h) */
   bool is_capacity : 1; /* a CHECKED whose failure is that of a full buffer (likewise) */
@@ -195,7 +195,7 @@ struct ir_expr {
     const struct ir_operation *operation;
     const struct ir_exclusion *exclusion;
     const struct ir_fragment *fragment;
-    const char *label; /* of an IR_TERM_LABEL */
+    const char *label; /* for IR_TERM_LABEL */
     struct ir_expr *c;
   };
   struct ir_expr *a, *b;

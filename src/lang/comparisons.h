@@ -11,7 +11,7 @@ struct comparison {
   struct span span;
   enum ir_expr_kind op;
   const char *variable;
-  uint32_t bits; /* of its type */
+  uint32_t bits; /* the width of the variable's type */
   bool is_signed;
   int32_t constant;
   bool is_constant_first;

@@ -32,20 +32,20 @@ struct mutation {
   const char *detector;
   struct span detected;
   struct span subject; /* the text that reports quote */
-  struct span other;   /* likewise, the second statement of a swap, the operator of a drop, or
- the whole sequence of a split */
+  struct span other; /* also quoted: the second statement of a swap, the operator of a drop, or
+                        the whole sequence of a split */
   enum mutation_direction direction;
   /* The edges of this use, by ir_edge.token. In a swap, the second statement starts at
    * `middle`. */
   uint32_t first, middle, end;
-  uint32_t atomic_first, atomic_end; /* likewise the atomic sequence around it; or 0 */
+  uint32_t atomic_first, atomic_end; /* the tokens of the atomic sequence around it; or 0 */
   uint32_t effect;                   /* 1 + the index of the only effect that changes; or 0 */
-  bool is_deterministic;             /* that sequence is a d_step */
+  bool is_deterministic;             /* the atomic sequence around it is a d_step */
   bool changes_control; /* in a way that the guards and effects of its edges do not show */
   bool is_property;     /* this use is part of a property, so the span must not change */
   bool is_incidental;   /* this use changes only if another one does, as in an initialiser */
   bool is_macro_call;
-  struct mutation *next_use; /* after mutation_select() */
+  struct mutation *next_use; /* set by mutation_select() */
 };
 
 struct mutations {

@@ -24,7 +24,7 @@ struct taint {
   const struct ir_variable *variable;
   struct place at;
   uint32_t effect;
-  bool follows; /* it stays tainted in the next edges */
+  bool follows; /* the variable stays tainted in the next edges */
 };
 
 struct analysis {

@@ -9,7 +9,7 @@ enum symbol_kind {
   SYMBOL_FIELD,
   SYMBOL_CONSTANT,
   SYMBOL_LABEL,
-  SYMBOL_PARAMETER, /* of a macro or an inline */
+  SYMBOL_PARAMETER, /* a parameter of a macro or an inline */
   SYMBOL_TYPE,
   SYMBOL_PROCESS,
   SYMBOL_INLINE,
@@ -20,11 +20,11 @@ enum symbol_kind {
 struct symbol {
   enum symbol_kind kind;
   const char *name;
-  struct span span;           /* of the name, or of the keyword if it has none */
+  struct span span;           /* its name, or the keyword if it has none */
   struct span extent;         /* the whole declaration; it includes `span` */
   const char *declaration;    /* on one line, in the model's language */
-  const char *remark;         /* such as its range; or NULL */
-  const struct symbol *owner; /* within which it is visible; NULL: everywhere */
+  const char *remark;         /* a further fact, such as its range; or NULL */
+  const struct symbol *owner; /* the symbol within which it is visible; NULL: everywhere */
   const struct symbol *type;  /* the owner of its fields, or NULL */
   bool is_unnamed;
 };

@@ -27,7 +27,7 @@ struct library_steps; /* the counterexample, replayed when a step is first reque
 
 struct cairn {
   struct {
-    char **at; /* such as "--store=tree"; owned by the handle */
+    char **at; /* options such as "--store=tree"; owned by the handle */
     uint32_t n;
   } args;
   char *model, *text; /* owned: the model's name, and its text or NULL */
@@ -43,9 +43,9 @@ struct cairn {
   struct option_given *option_buffer;
   char **argv;
   FILE *messages;              /* writes to output[LIBRARY_MESSAGES] */
-  struct driver *driver;       /* or NULL */
+  struct driver *driver;       /* may be NULL */
   char *output[LIBRARY_TEXTS]; /* NULL: not built yet */
-  size_t message_bytes;        /* of the messages */
+  size_t message_bytes;        /* the length of output[LIBRARY_MESSAGES] */
   struct library_steps *steps;
 };
 

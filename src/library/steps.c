@@ -19,7 +19,7 @@ struct library_steps {
   uint32_t n; /* states stored, including the initial one */
   uint32_t stride, capacity;
   uint8_t *state;   /* capacity * stride bytes */
-  uint32_t *length; /* of each; 0: the event led to no state */
+  uint32_t *length; /* by state; 0: the event led to no state */
   struct ts_event *event;
   struct inside inside;
   bool has_inside;

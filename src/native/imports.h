@@ -19,7 +19,7 @@ struct environment {
 
 struct imports {
   struct ts_external *external; /* in the model's arena; NULL: the code has no such state */
-  bool has_libraries;           /* that were loaded with it */
+  bool has_libraries;           /* shared libraries were loaded with the code */
   int *own_errno; /* the code's errno between its calls; NULL if it does not use errno */
   struct environment *environment; /* NULL if it does not call getenv */
   bool allocates;

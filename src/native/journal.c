@@ -23,9 +23,9 @@ enum {
 enum phase {
   UNUSED,    /* no search has begun, as in a simulation */
   RECORDING, /* the first search is under way, and every call runs */
-  RETRACING, /* that search follows a path again */
-  RECALLING, /* it has ended */
-  USELESS    /* it has ended in doubt */
+  RETRACING, /* the first search follows a path again */
+  RECALLING, /* the first search has ended */
+  USELESS    /* the first search has ended in doubt */
 };
 
 struct entry {

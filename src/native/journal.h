@@ -15,11 +15,11 @@ struct journal;
 struct journal_call {
   uint32_t fragment, self;
   uint8_t *row;
-  uint32_t length; /* of the state in the row */
+  uint32_t length; /* the length of the state in `row` */
   /* The answer, together with the changes to the row: */
   uint32_t status; /* as ts_fragments.call returns */
   int32_t value;
-  const char *message; /* of an abort, or NULL; a recalled one is valid until the next call */
+  const char *message; /* an abort's text, or NULL; if recalled, valid until the next call */
 };
 
 /* The journal lives as long as the arena, and keeps `external->doubt` up to date. */

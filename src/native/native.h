@@ -32,7 +32,7 @@ struct native_options {
   uint32_t process_slots;      /* 0: the layout chooses the number */
   uint32_t reserve_slots;      /* instead, if the model cannot be loaded again to get more */
   struct undo *undo;           /* predecessor rules to compile, or NULL; set by native_open() */
-  struct numbering *numbering; /* receives that of the text, or NULL; likewise */
+  struct numbering *numbering; /* receives the text's, or NULL; set by native_open() */
   uint32_t failed_start; /* 1 + the fault in the initial values, or 0; set by native_open() */
   bool fold_all;         /* for tests: use emit/common/shared_cases.c even in small processes */
 };

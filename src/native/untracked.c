@@ -33,10 +33,10 @@
 enum {
   CHUNK_BYTES = 4096,
   LARGE_BYTES = 256 << 10,
-  BYTES_PER_NANOSECOND = 8,  /* of a pass over the memory, for the work clock */
+  BYTES_PER_NANOSECOND = 8,  /* the speed of a pass over the memory, for the work clock */
   BYTES_PER_CALL = 512,      /* compared on average */
   EAGER_BYTES = 16 << 20,    /* compared for each fragment before the intervals start */
-  RECORDED_BYTES = 64 << 20, /* of states, after one TS_MEMORY_RECORD */
+  RECORDED_BYTES = 64 << 20, /* bounds the states that follow one TS_MEMORY_RECORD */
   RESULTS = 1 << 13,
   MAX_NAMED = 8,
   NAME_BYTES = 80
@@ -53,7 +53,7 @@ struct chunk {
   size_t bytes;
   const uint8_t *initial;
   uint8_t *marked; /* contents at the last TS_MEMORY_MARK; NULL: equal to `initial` */
-  uint8_t *aside;  /* likewise at TS_MEMORY_SET_ASIDE */
+  uint8_t *aside;  /* contents at the last TS_MEMORY_SET_ASIDE; NULL: equal to `initial` */
 };
 
 struct result {
@@ -68,7 +68,7 @@ struct untracked {
   struct imports imports;
   untracked_regions *list_regions;
   struct budget *budget;
-  struct journal *journal; /* or NULL */
+  struct journal *journal; /* may be NULL */
   struct {
     struct region *at;
     uint32_t n, capacity;
@@ -76,10 +76,10 @@ struct untracked {
   struct {
     struct chunk *at;
     uint32_t n, capacity;
-  } chunks, loaded;               /* of the latest snapshot, and of the first */
+  } chunks, loaded;               /* the latest snapshot, and the first */
   struct region named[MAX_NAMED]; /* the changed variables whose names were looked up */
   uint32_t n_named;
-  char names[MAX_NAMED * (NAME_BYTES + 4)]; /* for ts_memory.variables */
+  char names[MAX_NAMED * (NAME_BYTES + 4)]; /* the text of ts_memory.variables */
   struct result *results;                   /* [RESULTS], by the hash of the call; or NULL */
   int64_t recording;                        /* what is left of RECORDED_BYTES */
   pthread_t recorder;                       /* the only thread whose calls are recorded */
@@ -87,7 +87,7 @@ struct untracked {
   int64_t *credit;          /* by fragment: bytes that may be compared after its calls */
   uint64_t unchecked_calls; /* calls since the last comparison */
   bool *is_setup;           /* by fragment: its next call belongs to the set-up */
-  uint64_t hash;            /* of the contents at the last comparison, while watches_setup() */
+  uint64_t hash; /* covers the contents at the last comparison, while watches_setup() */
   bool has_mark;
   bool is_at_mark; /* no call has happened since the memory was equal to the mark */
 };

@@ -61,7 +61,7 @@ struct sum {
   struct term *place, *action; /* actions are sorted by amount, largest first */
   uint32_t n_places, n_actions;
   int64_t initial;
-  bool rises; /* or else it falls */
+  bool rises; /* the sum can only rise; if false, only fall */
 };
 
 struct net_sums {

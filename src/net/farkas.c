@@ -25,7 +25,7 @@
 enum {
   FARKAS_PLACES = 256,
   FARKAS_TRANSITIONS = 1024,
-  FARKAS_RAYS = 1024,      /* at a time */
+  FARKAS_RAYS = 1024,      /* the most rays at a time */
   FARKAS_WORK = 40000000u, /* words and numbers read: about a twentieth of a second */
   FARKAS_ARENA = 4u << 20  /* bytes of all rays */
 };

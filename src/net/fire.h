@@ -12,7 +12,7 @@
 
 #include "net/layout.h"
 
-struct fire_guard { /* of a slot of one byte: low <= value <= low + span */
+struct fire_guard { /* tests a slot of one byte: low <= value <= low + span */
   uint16_t offset;
   uint8_t low, span;
 };
@@ -48,7 +48,7 @@ struct fire_action {
 /* value v selects the actions from range[first + v] up to range[first + v + 1] */
 struct fire_unit {
   uint32_t offset, bytes, first, values;
-  bool is_counter; /* of 2 or 4 bytes: all values above 0 count as 1 */
+  bool is_counter; /* a counter of 2 or 4 bytes: all values above 0 count as 1 */
 };
 
 struct fire_ranked {
@@ -77,7 +77,7 @@ struct fire {
    * transition. One that overflows a counter may, so proofs have facts of their own. */
   const uint32_t *transition, *number;
   const int64_t *growth; /* [action]: tokens produced minus tokens consumed */
-  uint32_t bytes;        /* of a state */
+  uint32_t bytes;        /* the size of a state */
   const struct fire_ranked
       *ranked; /* all actions, highest priority first; NULL: no priorities */
 };

@@ -15,10 +15,10 @@ struct net_slot {
   uint32_t offset;
   uint8_t bytes; /* 1, 2 or 4 */
   bool is_unit;
-  bool is_bounded;   /* of a counter: `max` is a proven bound, not just the slot's capacity */
+  bool is_bounded;   /* for a counter: `max` is a proven bound, not just the slot's capacity */
   uint32_t max;      /* largest value */
   uint32_t n_places; /* 1 for a counter */
-  const uint32_t *place; /* of a unit: the marked place for each value */
+  const uint32_t *place; /* for a unit: the marked place for each value */
   uint32_t initial;
 };
 

@@ -15,7 +15,7 @@ struct net_measure { /* an integer expression that is evaluated in each marking 
 
 struct net_options {
   bool backward;         /* predecessors are needed, too */
-  uint32_t counter_bits; /* of places without a proven bound: 8, 16 or 32; 0: 8 */
+  uint32_t counter_bits; /* the width of places without a proven bound: 8, 16 or 32; 0: 8 */
   bool is_widened;       /* Cairn chose that width after an overflow; the shape records it */
   const struct net_layout *like; /* as for net_layout() */
   uint32_t n_properties, n_measures;
@@ -37,7 +37,7 @@ struct net_model {
   const struct net_property *property;
   const struct net_measure *measure;
   uint32_t n_properties, counter_bits;
-  struct ts_shape *shape; /* that of the ts */
+  struct ts_shape *shape; /* the shape of the ts */
   const struct net_atom *atom;
   bool wants_backward;
 };

@@ -53,7 +53,7 @@ struct net_group {
   const char *id, *name;
   struct ts_position position;
   uint32_t first, n;     /* its unfolded places or transitions, which are consecutive */
-  uint64_t constant;     /* of a place: total tokens in its dropped (constant) places */
+  uint64_t constant;     /* for a place: total tokens in its dropped (constant) places */
   uint64_t max_constant; /* the maximum in one dropped place */
 };
 
@@ -76,7 +76,7 @@ struct net_final { /* a marking in which the net may stop */
 struct net {
   struct arena *arena;
   const char *name; /* file name */
-  uint64_t hash;    /* of the text */
+  uint64_t hash;    /* covers the text */
   uint32_t n_places, n_transitions, n_place_groups, n_transition_groups;
   struct net_place *place;
   struct net_transition *transition;
@@ -95,7 +95,7 @@ struct net {
   const char *unmodelled; /* an ignored feature of the file, such as "a data guard"; or NULL */
   struct net_dropped *dropped; /* by net_trim() */
   uint32_t n_dropped;
-  const uint32_t *original; /* of a part of another net: each transition's number there */
+  const uint32_t *original; /* in a part of another net: each transition's number there */
 };
 
 /* The arc between a transition and a place, or NULL. */

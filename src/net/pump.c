@@ -27,10 +27,10 @@ struct node {
 struct tree {
   const struct net_model *model;
   struct budget *budget;
-  size_t size; /* of a node */
+  size_t size; /* the bytes of a node */
   uint8_t *nodes;
   uint64_t n, capacity;
-  struct hash_table table; /* of the nodes, by state */
+  struct hash_table table; /* finds nodes by their state */
   uint64_t work;
 };
 

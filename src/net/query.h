@@ -31,7 +31,7 @@ enum net_answer { NET_UNKNOWN, NET_TRUE, NET_FALSE, NET_NUMBER };
 enum net_technique {
   NET_BY_SEARCH,
   NET_BY_WALK,
-  NET_BY_LOCAL_SEARCH, /* of a formula: its form, or a few markings */
+  NET_BY_LOCAL_SEARCH, /* decided by a formula's form, or by a few markings */
   NET_BY_INVARIANTS,
   NET_BY_EQUATION,
   NET_BY_SETS
@@ -55,12 +55,12 @@ struct net_query {
   bool inverted;         /* LTL: the answer is true if a run is accepted */
   enum net_stat statistic;
   enum net_answer answer;
-  enum net_technique technique;                 /* that found the answer */
-  const char *trail_file;                       /* of a witness, or NULL */
+  enum net_technique technique;                 /* how the answer was found */
+  const char *trail_file;                       /* a witness, or NULL */
   bool is_withdrawn;                            /* see net_queries_withdraw() */
   bool has_own_search, has_witness, is_printed; /* for the caller */
   int64_t number;                               /* the value, if the answer is NET_NUMBER */
-  char digits[24];                              /* of that, for the caller */
+  char digits[24];                              /* `number` as text, for the caller */
   const char *count; /* all digits of a count on sets, which replace these; or NULL */
   uint32_t list;     /* QUASI_LIVE, STABLE, LIVE: where its groups begin in net_findings */
 };
@@ -69,7 +69,7 @@ static inline bool net_query_is_open_formula(const struct net_query *query) {
   return (query->kind == NET_CTL || query->kind == NET_LTL) && query->answer == NET_UNKNOWN;
 }
 
-struct net_finding { /* of one query */
+struct net_finding { /* what is known about one query */
   int64_t number;    /* BOUND: the largest so far */
   uint32_t answer;   /* enum net_answer */
   uint32_t n_left; /* QUASI_LIVE, STABLE, LIVE: length of the sorted list of undecided groups */
@@ -87,7 +87,7 @@ struct net_queries {
   const struct net_model *model;
   struct net_query *query;
   uint32_t n;
-  struct net_findings *known; /* of all searches so far */
+  struct net_findings *known; /* the findings of all searches so far */
   size_t bytes;               /* the size of *known */
   const uint8_t *initial;     /* the initial marking */
   uint64_t stats[NET_STATS];  /* from net_queries_end() */

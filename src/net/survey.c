@@ -15,7 +15,7 @@
 #define SURVEY_SIMD __attribute__((target("avx2")))
 #endif
 
-struct tally { /* of bytes */
+struct tally { /* the sum and the maximum of some bytes */
   uint64_t sum;
   uint32_t max;
 };

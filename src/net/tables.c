@@ -37,7 +37,7 @@ struct tables {
   struct {
     struct slot_access *at;
     uint32_t n, capacity;
-  } access; /* of the current transition */
+  } access; /* the accesses of the current transition */
   /* [slot]: its index in `access`, valid if that entry names the slot */
   uint32_t *access_of_slot;
   struct {

@@ -111,7 +111,7 @@ struct given_file {
 };
 
 struct options {
-  const char *program; /* as it was called */
+  const char *program; /* the name by which it was called */
   enum command command;
   uint32_t n_operands;
   const char *operand[2];            /* the first ones; all: options_operand() */
@@ -124,7 +124,7 @@ struct options {
   const struct given_model *model; /* replaces the model's file, or NULL */
   const struct given_file *file;
   uint32_t n_files;
-  const struct cluster *cluster; /* among whose ranks a command spreads its checks; or NULL */
+  const struct cluster *cluster; /* the ranks that share a command's checks; or NULL */
   bool is_for_spin; /* made by `cairn spin`: the model is Promela, and its C code may run */
   char **word;      /* the unparsed arguments of `cairn spin`, NULL-terminated */
   bool wants_help;

@@ -48,8 +48,8 @@ struct outcome_answer {
   const char *id;
   const char *answer;     /* "TRUE", "FALSE" or a number; NULL if unanswered */
   const char *reason;     /* why there is no answer, or NULL */
-  const char *technique;  /* that found it, such as "state-equation"; or NULL */
-  const char *trail_file; /* of its witness, or NULL */
+  const char *technique;  /* how it was found, such as "state-equation"; or NULL */
+  const char *trail_file; /* its witness, or NULL */
   bool is_printed;        /* during the searches */
   bool is_statistic;      /* a statistic of the state space, not a formula */
 };
@@ -65,16 +65,16 @@ struct outcome_claim {
   const char *name, *description; /* the name is NULL for safety */
   const char *sentence;
   const char *caveats;    /* the end of that: outcome_print_caveats(); or NULL */
-  const char *trail_file; /* or NULL */
-  const char *stage;      /* of the automatic plan, or NULL */
+  const char *trail_file; /* may be NULL */
+  const char *stage;      /* the stage of the automatic plan, or NULL */
   enum outcome_verdict verdict;
   enum search_guarantee guarantee;
-  enum search_fairness fairness; /* that its search assumed */
+  enum search_fairness fairness; /* the fairness that its search assumed */
   /* Of its lasso, as in struct cycle. These two are known only among several violations. */
   enum search_fairness excluded_by;
   bool ends_in_deadlock;
   enum search_error_kind error;
-  enum search_limit limit; /* that has left it undecided */
+  enum search_limit limit; /* the limit that has left it undecided */
   bool ends_are_errors;    /* as in struct outcome */
   bool cannot_evaluate;    /* it is undecided for a model error in its own propositions */
   bool is_shown;           /* its result is that of the whole outcome */
@@ -106,7 +106,7 @@ struct outcome_vacuity {
   const struct outcome_finding *at;
   uint32_t n;
   bool is_complete;  /* the verified properties have no further ones */
-  bool lacks_memory; /* which may be why it is not complete */
+  bool lacks_memory; /* a lack of memory may be why it is not complete */
   bool fails;        /* --fail-vacuous */
   bool is_cut;       /* `fails` is set, and time or memory ran out: a pass has status 3 */
 };
@@ -115,9 +115,9 @@ struct outcome_vacuity {
 
 /* A verdict that --expect asks for, or implies. */
 struct outcome_expectation {
-  const char *name;     /* of the property, as in the table of them; NULL: the whole check */
+  const char *name;     /* the property, as in the table of properties; NULL: the whole check */
   uint32_t property;    /* as in outcome_finding; TS_NONE: the whole check */
-  const char *sentence; /* of the property's result, or NULL */
+  const char *sentence; /* the property's result, or NULL */
   const char *trail_file;
   enum outcome_verdict expected, found;
   bool is_met;
@@ -176,7 +176,7 @@ struct outcome {
   const struct ts_shape *shape;  /* NULL if the model was rejected before it was loaded */
   const struct ts_shape *system; /* the model's own shape, if `shape` is a product's; or NULL */
   struct search_result *result;  /* NULL: no search took place */
-  const struct search_options *search; /* that search's options, or NULL */
+  const struct search_options *search; /* the options that gave `result`, or NULL */
   unsigned evidence; /* GATE_AUDITED and GATE_REPLAYED; the result shows the rest */
   enum outcome_verdict verdict;
   const char *reason; /* why there was no search, or why its result is in doubt; or NULL */
@@ -191,7 +191,7 @@ struct outcome {
   uint32_t n_dead;
   bool ends_are_errors;      /* a deadlock or invalid end state is an error */
   const char *external;      /* ts_external.name, or NULL */
-  bool is_c_untested;        /* that state rules out the test of ts/check/dependence.h */
+  bool is_c_untested;        /* `external` rules out the test of ts/check/dependence.h */
   bool has_changed_c_memory; /* ts_memory.has_changed */
   bool has_unmatched;        /* the model has "UnMatched" memory */
   bool is_partial;    /* a claim may have kept this search from some states of the system */
@@ -213,9 +213,9 @@ struct outcome {
   const char *strategy;          /* the replacement strategy in use, or NULL */
   /* the system to replay the counterexample on; NULL if there is none */
   const struct ts *replayed;
-  struct ts_paths paths;   /* to which its events refer; n is 0: none */
-  uint32_t n_removals;     /* of processes, which were put between the events of the trail */
-  struct budget *budget;   /* for the replay */
+  struct ts_paths paths; /* the paths to which the trail's events refer; n is 0: none */
+  uint32_t n_removals;   /* removals of processes, which were put between the trail's events */
+  struct budget *budget; /* pays for the replay */
   const struct diag *diag; /* diagnostics about the model, or NULL */
   const struct why *why;   /* explanation of the counterexample, or NULL */
   /* If the plan has gone on after this result until a limit: the largest search that ended

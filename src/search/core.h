@@ -27,7 +27,7 @@
 struct search_found {
   uint64_t number;       /* the last state before the error, or STORE_NONE */
   struct ts_event event; /* fired in that state; with a number, action TS_NONE means no event */
-  uint64_t length;       /* of the trail in events */
+  uint64_t length;       /* the events in the trail */
   uint64_t order;        /* breaks ties between errors of equal length */
 };
 
@@ -50,8 +50,8 @@ struct search_migration_state {
   const struct store_kind *due;
   bool stopped_compiler;    /* the C compiler was stopped to free its memory */
   bool declines_sorting;    /* the store `sorted` has been ruled out */
-  struct disk probed_disk;  /* its room or its error, as found when the reserve was made */
-  bool follows_others;      /* another partition has migrated to it */
+  struct disk probed_disk;  /* the disk's room or error, as found when the reserve was made */
+  bool follows_others;      /* another partition has already migrated to `next` */
   uint64_t reserve;         /* bytes that are claimed for that migration */
   bool estimated;           /* the sizes of other stores were estimated, or that was tried */
   double earlier_omissions; /* expected false matches in earlier stores */
@@ -65,7 +65,7 @@ struct search_migration_state {
   bool adds_marks;      /* `store_has_marks` holds only for the target */
   struct migration_target to;
   uint64_t cursor;    /* the position in the old store */
-  uint64_t pass;      /* of a copy: how often it has gone through that store */
+  uint64_t pass;      /* how often a copy has gone through the old store */
   uint64_t next_open; /* the number of the first open state that `sorted` does not have yet */
 };
 
@@ -92,7 +92,7 @@ struct search {
   bool stop;              /* a limit was hit that ends the search */
   bool is_fresh_external; /* the model has external state, and the search has ended in no doubt
                            */
-  uint64_t max_depth;     /* that of the options, or of their `deep` limit once it applies */
+  uint64_t max_depth;     /* the options' limit, or their `deep` limit once it applies */
   bool is_partition; /* its store holds only some states; successors are sent to their owners */
   /* For the whole of a parallel search; otherwise NULL. */
   const struct search_saving *saving;
@@ -100,34 +100,34 @@ struct search {
   const struct store_kind *store_kind;
   struct store *store;
   uint32_t store_bits;   /* opaque bits per state */
-  bool store_has_marks;  /* those bits are the queue proviso's enum queue_proviso_mark */
+  bool store_has_marks;  /* the opaque bits are the queue proviso's enum queue_proviso_mark */
   bool marks_candidates; /* the highest of them are those of forget/marks.h */
   struct store_config store_config; /* the part of the store's configuration that is saved */
   struct store_halves *halves;      /* NULL: no store of this search keeps pairs */
   struct codec *codec;              /* NULL: the states are only packed */
   bool resumes_tree;                /* the checkpoint being loaded holds a built tree */
-  bool resumes_pruned;              /* which has been pruned, */
-  bool resumes_samples;             /* and samples for the audit */
+  bool resumes_pruned;              /* the checkpoint's tree has been pruned */
+  bool resumes_samples;             /* the checkpoint holds samples for the audit */
   struct search_migration_state migration;
   struct rows resolved; /* for the states that a store with STORE_DEFERS has resolved */
 
-  struct tree *tree; /* of open states (tree/tree.h); NULL if none is ever needed */
-  struct path_source path_source; /* of counterexamples */
+  struct tree *tree; /* the tree of open states (tree/tree.h); NULL if none is ever needed */
+  struct path_source path_source; /* where counterexamples come from */
   struct parents parents;
-  bool has_lost_links;                /* a path could not be read back */
-  struct disk disk;                   /* without a folder until it is needed */
-  bool has_spilled;                   /* search_spill() has acted, or tried to */
-  struct search_found found;          /* locates result->error */
-  struct ts_event *kept_trail;        /* of an error that an earlier one may still replace */
-  bool holds_error_node;              /* in the tree, until there is memory for the trail */
-  struct ts_trail_requests *requests; /* for trails, by the model's code; or NULL */
+  bool has_lost_links;         /* a path could not be read back */
+  struct disk disk;            /* without a folder until it is needed */
+  bool has_spilled;            /* search_spill() has acted, or tried to */
+  struct search_found found;   /* locates result->error */
+  struct ts_event *kept_trail; /* the trail of an error that an earlier one may still replace */
+  bool holds_error_node;       /* in the tree, until there is memory for the trail */
+  struct ts_trail_requests *requests; /* the model's code asks for trails here; or NULL */
   uint64_t watched; /* the observer's conditions that have not been false yet */
   /* In a partition: by condition, the first state in which it was false. Otherwise NULL. */
   struct search_found *witness;
 
   struct worker *worker;
   double began, before;        /* before: seconds spent before the checkpoint, minus pauses */
-  struct search_usage foreign; /* of the other searches that exist at the same time */
+  struct search_usage foreign; /* the memory of other searches that exist at the same time */
 };
 
 /* Schedules the polls of the clock, pauses and checkpoints. Work counts events and
@@ -139,7 +139,7 @@ struct worker_clock {
   uint64_t ticks;            /* within long expansions */
   double next_checkpoint;
   enum search_limit ending; /* ends the search once a checkpoint is written, */
-  double ends_by;           /* or at this time, if the order cannot be saved by then */
+  double ends_by;           /* when `ending` applies even if the order cannot be saved */
   double overdue_at;        /* when worker_is_overdue() turns true; 0 before any limit */
   uint64_t saved_states;    /* at the last checkpoint */
   bool is_saved;            /* a checkpoint was written; see checkpoint.visits */
@@ -180,7 +180,7 @@ struct worker {
   const struct frontier_kind *order;
   struct frontier *frontier;
   struct reducer reducer;
-  struct samples *samples;         /* those of the result */
+  struct samples *samples;         /* the result's samples */
   struct rows_match_hook on_match; /* installed in the rows that are put */
   struct watches watches;
   struct worker_ahead ahead;

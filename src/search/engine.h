@@ -27,7 +27,7 @@ enum engine_needs {
   ENGINE_CYCLES = 2,    /* looks for cycles */
   ENGINE_PATH = 4,      /* the order must be depth-first and exact: a path (FRONTIER_PATH) */
   ENGINE_GETS = 8,      /* the store must be able to return states */
-  ENGINE_NUMBERS = 16,  /* and number them */
+  ENGINE_NUMBERS = 16,  /* the store must number states */
   ENGINE_ONE_MARK = 32, /* supports only one acceptance mark */
   ENGINE_FAIR = 64,     /* supports fairness */
   ENGINE_BITS = 256,    /* the store must keep bits */

@@ -26,7 +26,7 @@ struct open {
   struct ts_event by;
   bool by_reduced;   /* `by` belongs to a reduced set: OPEN_REDUCED */
   bool ahead;        /* already fired by step_ahead() */
-  uint32_t revisits; /* as from store_deferral.take() */
+  uint32_t revisits; /* the result of store_deferral.take() */
   /* Receives the successors. */
   struct rows *into;
 };

@@ -41,9 +41,9 @@ struct search_store_options {
   struct store_rebuild rebuild;
   uint32_t hash_bits; /* for tests; as in struct store_config */
   bool encodes;       /* wide states, as a store that migrates always does (ts/codec.h) */
-  bool migrates;      /* to a more compact exact store when memory is short */
-  bool allow_lossy;   /* and then to stores that may miss states */
-  bool may_sort;      /* or else to `sorted`, if rules_may_sort() holds */
+  bool migrates;      /* it moves to a more compact exact store when memory is short */
+  bool allow_lossy;   /* it may migrate to stores that can miss states */
+  bool may_sort;      /* it may migrate to `sorted`, if rules_may_sort() holds */
   uint32_t scale;     /* for tests; as in struct store_config */
   bool skips_tree;    /* it goes straight on to `sorted` or to a lossy store, where it may */
   /* for tests: migrate, or build the tree of open states, after this many states; 0: when
@@ -57,7 +57,7 @@ struct search_forget_options {
   uint64_t cache_size;             /* states kept at most; 0: what memory allows */
   const struct measure *progress;  /* for the sweep-line */
   bool chain;                      /* states with one successor need not be kept */
-  uint32_t parameter;              /* of the kind; 0: it chooses */
+  uint32_t parameter;              /* the kind's parameter; 0: the kind chooses */
   /* In a parallel search, a state that was first reached from another partition either keeps
    * its predecessor there in the tree until an unref message is sent, or is itself kept
    * permanently. */
@@ -72,7 +72,7 @@ struct search_reduce_options {
    * NULL */
   const struct reduction_kind *secondary;
   bool automatic;     /* the user did not ask for the kind, so it may be dropped */
-  uint32_t parameter; /* of `secondary` if set, else of `kind`; likewise `forced` */
+  uint32_t parameter; /* this and `forced` apply to `secondary` if set, else to `kind` */
   bool forced;        /* continue where states may be lost; the result is then partial */
   bool always;        /* try partial order reduction in every state, whatever it costs */
   const uint32_t *action_rank; /* rank of each action; NULL: its number */
@@ -112,8 +112,8 @@ struct sink;
 
 /* A checkpoint saves a search between two expansions, so that another process can resume it. */
 struct search_checkpoint_options {
-  double seconds;  /* between checkpoints; 0: never */
-  double elapsed;  /* of that interval, before the search began */
+  double seconds;  /* the time between checkpoints; 0: never */
+  double elapsed;  /* the part of `seconds` that had passed before the search began */
   uint64_t visits; /* for tests: save once, after this many; 0: never */
   /* Called when a checkpoint is due. It opens a sink and calls search_save(). False stops the
    * search (SEARCH_INTERRUPTED). */
@@ -194,10 +194,10 @@ struct pool_control;
 /* The result depends on the number of partitions, but not on that of threads. */
 struct search_parallel_options {
   uint32_t partitions; /* 0: the search is sequential */
-  uint32_t threads;    /* that run them; 0 or 1: the caller's alone */
-  size_t stack_bytes;  /* of each further thread, also of a swarm; 0: a small default */
-  struct ranks *ranks; /* or NULL. Each makes the same search, with some of the partitions */
-  struct pool_control *control; /* of the threads (transport/pool.h); or NULL */
+  uint32_t threads;    /* threads that run the partitions; 0 or 1: the caller's alone */
+  size_t stack_bytes;  /* for each further thread, also of a swarm; 0: a small default */
+  struct ranks *ranks; /* may be NULL. Each rank makes the same search, with some partitions */
+  struct pool_control *control; /* controls the threads (transport/pool.h); or NULL */
   uint32_t box_bytes;           /* for tests: of the buffer between two partitions; 0: chosen */
   /* Memory that the caller will free before the search needs it. It counts as free when the
    * budget is divided among the partitions. */
@@ -260,7 +260,7 @@ struct search_options {
   struct search_limit_options limit;
   struct search_parallel_options parallel;
   bool deadlock_is_error;
-  bool ignores_assertions; /* those that fail are no errors */
+  bool ignores_assertions; /* failed assertions are no errors */
   uint32_t first_property; /* earlier properties of states are not checked */
   bool keep_going;         /* count all errors, report the first */
   const bool *hiding;      /* by fault: it counts in stats.hiding_errors; or NULL */
@@ -270,15 +270,15 @@ struct search_options {
   bool as_found;         /* no counterexample is shortened */
   bool shortens;         /* also shorten a counterexample without a cycle */
   struct disk disk;      /* it may lack a folder; its cap is only for the store `sorted` */
-  uint64_t earlier_cost; /* of the searches before this one, which earns shortening more time */
-  uint64_t seed;         /* of the hash function, and of the order of siblings */
+  uint64_t earlier_cost; /* the cost of earlier searches, which earns shortening more time */
+  uint64_t seed;         /* seeds the hash function and the order of siblings */
   struct curve *growth;  /* records the store's growth, for an estimate; or NULL */
   struct profile
       *profile; /* gets a sample of the new states (ts/describe/profile.h); or NULL */
   const struct ts *profiled; /* the model that the profile may run during the search, or NULL */
   struct search_checkpoint_options checkpoint;
   struct search_pause_options pause;
-  const struct search_observer *observer; /* or NULL */
+  const struct search_observer *observer; /* may be NULL */
   const struct watch *watch;              /* an observer (watch.h), or NULL */
   /* Called about ten times per second with the statistics so far; may be NULL. False stops the
    * search (SEARCH_INTERRUPTED). */

@@ -24,7 +24,7 @@ struct search_suspended {
   struct search search;
   struct worker worker;
   struct search_result result;
-  struct search_usage usage; /* when it was suspended */
+  struct search_usage usage; /* its memory when it was suspended */
 };
 
 /* Opens the parts and resets the model. False if the search cannot begin. */

@@ -37,7 +37,7 @@ enum search_limit {
   SEARCH_ABANDONED, /* by the caller, in a pause */
   SEARCH_MAX_ERRORS,
   SEARCH_STEP_LIMIT,   /* an event cannot be computed within a limit: see limit_fault */
-  SEARCH_TOO_WIDE,     /* for a decision diagram */
+  SEARCH_TOO_WIDE,     /* the model is too wide for a decision diagram */
   SEARCH_FAILED_FAST,  /* another property is violated, and the caller wants no more */
   SEARCH_SMALL_BUFFERS /* under weak memory: another search has shown that */
 };
@@ -83,7 +83,7 @@ struct search_error {
 struct search_migration {
   const struct store_kind *to;
   uint64_t states; /* stored by then */
-  double seconds;  /* since the search began, when it was done */
+  double seconds;  /* when it was done, counted from the start of the search */
 };
 
 #define SEARCH_MAX_MIGRATIONS 4u
@@ -115,7 +115,7 @@ struct search_result {
   struct search_stats stats;
   struct search_parallel parallel;
   uint64_t work;                  /* events and expansions */
-  const struct store_kind *store; /* in use at the end */
+  const struct store_kind *store; /* the store in use at the end */
   struct search_migration migration[SEARCH_MAX_MIGRATIONS];
   uint32_t n_migrations;
   /* smallest first; made for a migration, or after memory ran out */
@@ -128,23 +128,23 @@ struct search_result {
   bool is_replayed;        /* the trail was replayed, and shows the error */
   bool is_slow;            /* abandoned because of search_parallel_options.patience */
   bool is_tied;            /* abandoned because its states mean something only in one process */
-  bool lacks_memory_here;  /* of a search on ranks: this one has caused SEARCH_MEMORY */
+  bool lacks_memory_here;  /* in a search on ranks: this rank has caused SEARCH_MEMORY */
   bool has_drained;        /* states have gone to another store than `sorted`, or begun to */
   bool migration_failed;   /* the last migration lost states and ended the search */
   bool seems_unbounded;    /* a growing variable has kept the states from migrating to disk */
   /* the target of that migration, or of one for which there was too little memory; or NULL */
   const struct store_kind *next_kind;
-  struct disk disk;        /* of all partitions; without a folder if none was needed */
-  uint64_t *truncated;     /* as in a batch (ts/abi.h), or NULL */
-  uint8_t *reached;        /* a byte per statement, set if it was executed */
-  uint8_t *endless;        /* likewise, set if a non-terminating sequence of steps passed it */
+  struct disk disk;    /* the sum over all partitions; without a folder if none was needed */
+  uint64_t *truncated; /* as in a batch (ts/abi.h), or NULL */
+  uint8_t *reached;    /* a byte per statement, set if it was executed */
+  uint8_t *endless;    /* a byte per statement, set if a non-terminating sequence passed it */
   struct samples *samples; /* for the audit (ts/samples.h), or NULL */
   /* a message if the counterexample did not replay, which is a bug in Cairn and makes the
    * verdict inconclusive; or NULL */
   const char *internal_error;
   enum ts_doubt doubt; /* if there is one, the verdict is inconclusive too */
   struct budget *budget;
-  size_t truncated_bytes, level_bytes, trail_bytes; /* for search_result_free */
+  size_t truncated_bytes, level_bytes, trail_bytes; /* for search_result_free() */
   uint32_t n_statements;
 };
 

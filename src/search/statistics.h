@@ -13,7 +13,7 @@ struct search_peaks {
 struct search_forgetting {
   bool is_used;       /* states may be forgotten; otherwise all members are 0 */
   uint64_t reached;   /* distinct states; an estimate if any were forgotten */
-  uint64_t states;    /* that left memory */
+  uint64_t states;    /* states that left memory */
   uint64_t revisited; /* expansions of forgotten states, estimated */
   bool once;          /* no state was revisited, so `reached` is exact */
   uint64_t uncounted; /* events that the first search is known to have missed */
@@ -22,21 +22,20 @@ struct search_forgetting {
   /* the search is complete; the states still stored await predecessors that were never
    * reached */
   bool kept_known;
-  uint64_t
-      saturated; /* of those, the ones whose predecessors are too many to count, or unknown */
+  uint64_t saturated; /* kept states whose predecessors are too many to count, or unknown */
 };
 
-struct search_first { /* of the preliminary search that counts in-degrees */
+struct search_first { /* the preliminary search that counts in-degrees */
   bool is_used;
   bool is_complete; /* it reached every state */
   bool is_pilot;    /* it inferred invariants instead of counting */
   bool has_held;    /* no later state violated them */
   uint64_t visited, events;
-  uint64_t bytes; /* of the counters or the observed values */
+  uint64_t bytes; /* the size of the counters or the observed values */
   double seconds;
 };
 
-struct search_sweep { /* of the sweep-line */
+struct search_sweep { /* the statistics of the sweep-line */
   bool is_used;
   uint64_t persistent, widest_class, rounds;
 };
@@ -51,12 +50,12 @@ enum por_strategy {
 
 struct search_por_stats { /* partial order reduction; the counts are of states */
   bool is_used;
-  uint64_t reduced[POR_STRATEGIES]; /* in which some events were skipped */
+  uint64_t reduced[POR_STRATEGIES]; /* states in which some events were skipped */
   uint64_t refused;                 /* fully expanded because the proviso refused every set */
-  uint64_t untried;                 /* in which the cost model tried no strategy */
+  uint64_t untried;                 /* states in which the cost model tried no strategy */
   uint64_t skipped;                 /* skipped events, counted only if they were computed */
-  uint64_t revisits;                /* that the proviso has queued (store/deferral.h) */
-  bool stopped[POR_STRATEGIES];     /* the strategy cost more than it saved */
+  uint64_t revisits; /* states that the proviso has queued again (store/deferral.h) */
+  bool stopped[POR_STRATEGIES]; /* the strategy cost more than it saved */
 };
 
 struct search_levels { /* breadth-first only */
@@ -65,7 +64,7 @@ struct search_levels { /* breadth-first only */
   uint64_t begun;        /* always current, while the other members are set by reports */
   uint64_t n, widest, back_edges, longest_back_edge;
   uint64_t current;      /* the width of the level being expanded, */
-  uint64_t previous;     /* and of the one before */
+  uint64_t previous;     /* the width of the level before */
   const uint64_t *width; /* n numbers, owned by the search_result; NULL in progress */
 };
 
@@ -87,20 +86,20 @@ struct search_wide { /* a level of a decision diagram; none if it has no nodes *
 struct search_abstracted {
   uint32_t n_counters, n_buffers;
   struct search_name {
-    const char *exact, *label; /* for programs, and for people */
-  } name[];                    /* of the counters, and then of the buffers */
+    const char *exact, *label; /* the name for programs, and for people */
+  } name[];                    /* the counters, and then the buffers */
 };
 
 /* Of the symbolic engine, which counts only `stored`, `deadlocks` and `errors` otherwise. */
 struct search_sets {
   bool is_used;
   bool is_shortest; /* the counterexample */
-  double log2;      /* of the states */
+  double log2;      /* the logarithm of the number of states */
   uint32_t order, reorderings, levels;
-  uint64_t nodes, made; /* of the set of states; in all, under this order */
-  uint64_t paths;       /* that were learned */
+  uint64_t nodes, made; /* nodes in the set of states; nodes made under this order */
+  uint64_t paths;       /* paths that were learned */
   uint64_t collections, bytes, work;
-  uint32_t coarse_runs; /* that have begun with something abstract */
+  uint32_t coarse_runs; /* runs that have begun with something abstract */
   struct search_wide widest[SEARCH_WIDEST];
 };
 
@@ -114,7 +113,7 @@ struct search_stats {
   uint64_t events;        /* followed: fired, and their successor looked up */
   uint64_t deadlocks;     /* states without events that are not valid end states */
   uint64_t errors;        /* erroneous events and states, each occurrence */
-  uint64_t hiding_errors; /* those that may have hidden another in the same event */
+  uint64_t hiding_errors; /* errors that may have hidden another in the same event */
   /* a bit for each fault that `errors` includes */
   uint64_t counted_faults[SEARCH_COUNTED_FAULTS / 64];
   uint64_t depth;  /* longest path from an initial state that was followed, in events */
@@ -139,7 +138,7 @@ struct search_parallel { /* all 0: the search was sequential */
   uint64_t bytes;    /* sent to other partitions */
   uint64_t largest;  /* states in the largest partition */
   uint64_t work;     /* expansions, and rows sent and received, by all partitions */
-  uint64_t critical; /* the same, counting only the busiest partition of each round */
+  uint64_t critical; /* like `work`, but only for the busiest partition of each round */
 };
 
 struct sink;

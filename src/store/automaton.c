@@ -39,8 +39,8 @@ struct store {
   uint32_t *order;  /* [length]: the component of each letter */
   uint32_t *column; /* [length]: each letter's offset in parts_work.id */
   void *block;
-  size_t size;         /* of the block */
-  uint64_t work_bytes; /* of all workers, except what the parts count */
+  size_t size;         /* the size of `block` */
+  uint64_t work_bytes; /* the memory of all workers, except what the parts count */
 };
 
 struct automaton_worker {

@@ -32,7 +32,7 @@ struct store {
   bool simd;          /* the processor has the instructions for INDEX_SIMD and CUT_NATIVE */
   struct extra extra; /* opaque bits */
 
-  uint64_t work_bytes; /* of all workers, except what the parts count */
+  uint64_t work_bytes; /* the memory of all workers, except what the parts count */
 };
 
 struct collapse_worker {

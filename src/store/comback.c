@@ -41,7 +41,7 @@ struct store {
   uint64_t cached;    /* states in each worker's cache */
   bool shortens, numbers, backward;
   bool auto_anchors;   /* the distance between anchors is chosen automatically */
-  uint64_t work_bytes; /* of all workers */
+  uint64_t work_bytes; /* the memory of all workers */
 };
 
 struct comback_worker {

@@ -29,7 +29,7 @@ static inline uint32_t store_asked_revisit(const struct ts_edge *edge) {
 }
 
 struct store_link {
-  uint64_t parent; /* its number; STORE_NONE: this is an initial state */
+  uint64_t parent; /* the parent's number; STORE_NONE: this is an initial state */
   struct ts_event event;
 };
 

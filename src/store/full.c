@@ -54,7 +54,7 @@ struct store {
   uint32_t row_bytes;  /* buffer bytes per packed row */
   uint32_t rows;       /* rows that are packed at once */
   bool draining;       /* the index has been freed, and perhaps the first states */
-  uint64_t work_bytes; /* of all workers */
+  uint64_t work_bytes; /* the memory of all workers */
 };
 
 struct full_worker {
@@ -242,7 +242,7 @@ struct chunk { /* the rows that are being put together */
   struct full_worker *worker;
   bool is_encoded;
   const uint8_t *at[FULL_BATCH]; /* row k in that form, */
-  uint32_t bytes[FULL_BATCH];    /* and its size */
+  uint32_t bytes[FULL_BATCH];    /* the size of row k */
 };
 
 /* False if the store has stopped encoding, because the codec cannot cover one of the rows. */

@@ -29,7 +29,7 @@ struct rows;
  * sets ref to STORE_NONE for the rows that it has dealt with, and `notified` to `to`: if put()
  * then runs out of memory at an earlier row, those rows must not be put again. */
 struct rows_match_hook {
-  void (*notify)(void *context, struct rows *, uint32_t from, uint32_t to); /* or NULL */
+  void (*notify)(void *context, struct rows *, uint32_t from, uint32_t to); /* may be NULL */
   void *context;
   uint32_t notified;
 };

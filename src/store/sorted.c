@@ -15,7 +15,7 @@
 enum { CACHED_LINKS = 256 };
 
 struct store {
-  struct store_work work; /* of the only worker */
+  struct store_work work; /* there is only one worker */
   struct run_set runs;
   uint64_t first_cached, n_cached;
   struct store_link cached[CACHED_LINKS];

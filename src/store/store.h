@@ -148,7 +148,7 @@ struct store_kind {
   const char *name, *summary;
   unsigned has;
   uint32_t min_parameter, max_parameter; /* range of the parameter; maximum 0: there is none */
-  const char *parameter;                 /* its description */
+  const char *parameter;                 /* describes the parameter */
   bool sized;                            /* it uses store_config.size */
   uint32_t samples; /* states wanted in store_config.sample: a power of two, or 0 */
 

@@ -40,7 +40,7 @@ struct store {
   uint32_t order_mask;
   bool removes;        /* some state was ever removed */
   uint64_t removed;    /* states removed since the last sweep */
-  uint64_t work_bytes; /* of all workers, except what the parts count */
+  uint64_t work_bytes; /* the memory of all workers, except what the parts count */
 };
 
 struct tree_worker {

@@ -19,7 +19,7 @@ enum beat { BEAT, STOP_BEAT, LAST_BEAT };
 
 struct partner {
   uint32_t silent_ticks;
-  bool is_awaited; /* its last beat is still to come */
+  bool is_awaited; /* the partner's last beat is still to come */
 };
 
 struct heartbeat {

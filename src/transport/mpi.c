@@ -16,8 +16,8 @@
 
 enum {
   MERGE_BYTES = 1 << 20, /* at once, which bounds the library's temporary buffers */
-  SLEEP_PART = 32,       /* of the time waited so far, which bounds the delay of waking */
-  POLLS = 16,            /* between two sleeps; a collective takes one step in each */
+  SLEEP_PART = 32, /* a sleep is this part of the time waited so far, which bounds the delay */
+  POLLS = 16,      /* between two sleeps; a collective takes one step in each */
   SWAP_TAG = 0,
   FIRST_CHANNEL_TAG = 1
 };

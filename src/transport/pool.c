@@ -26,10 +26,10 @@ static const double UNIT_DECAY = 0.9;
 
 struct slot {               /* job i and thread i */
   _Atomic uint64_t claimed; /* the last pass in which the job was taken */
-  double seconds;           /* that it took then */
+  double seconds;           /* the time that the job took in pass `claimed` */
   struct pool *pool;
   pthread_t thread;
-  double thread_seconds; /* its CPU time, once it has ended */
+  double thread_seconds; /* the thread's CPU time, once it has ended */
   double busy_until;     /* for estimate_pass() */
   char padding[96];      /* padding against false sharing */
 };

@@ -10,7 +10,7 @@ struct pool;
 
 /* Lets the caller of pool_run() share the cores with other work. Only that thread uses it. */
 struct pool_control {
-  uint32_t busy_cores; /* that many threads are to rest; it may change between two calls */
+  uint32_t busy_cores; /* so many threads are to rest; it may change between two calls */
   bool measures_path;  /* pool_run() then adds to `waited` */
   double seconds;      /* pool_close() adds the CPU time of the other threads */
   /* If each thread that does not rest had a core: the time that the calls would have taken,
@@ -20,8 +20,8 @@ struct pool_control {
 
 struct pool_threads {
   uint32_t n;                   /* the caller's included */
-  size_t stack_bytes;           /* of each other one; 0: THREAD_STACK_SMALL */
-  struct pool_control *control; /* or NULL */
+  size_t stack_bytes;           /* for each thread but the caller's; 0: THREAD_STACK_SMALL */
+  struct pool_control *control; /* may be NULL */
 };
 
 /* How many of these threads the budget has stacks for: at least the caller's. */

@@ -13,7 +13,7 @@
 #include <string.h>
 
 struct ranks_member {
-  uint32_t number; /* in the whole job */
+  uint32_t number; /* its number in the whole job */
   uint32_t host;   /* the number of the lowest rank that shares its memory */
   char host_name[64];
 };

@@ -22,9 +22,9 @@ enum { BOX_SLACK = 16 };
 
 struct transport {
   uint32_t n;              /* partitions */
-  uint32_t first, n_local; /* those of this process */
-  size_t capacity;         /* of a box */
-  struct ranks *ranks;     /* or NULL */
+  uint32_t first, n_local; /* the partitions of this process */
+  size_t capacity;         /* the capacity of a box */
+  struct ranks *ranks;     /* may be NULL */
   struct pool *pool;
   struct budget *budget;
   uint8_t *boxes;

@@ -49,8 +49,8 @@ struct ts_trace;
 
 /* What a model has executed inside its events. */
 struct ts_effort {
-  uint64_t steps;      /* of atomic sequences; each copies a state */
-  uint64_t iterations; /* of loops in d_steps */
+  uint64_t steps;      /* steps of atomic sequences; each copies a state */
+  uint64_t iterations; /* iterations of loops in d_steps */
 };
 
 /* A buffer for successors: edge[i] describes the row at rows + i * stride. Rows are aligned to
@@ -65,7 +65,7 @@ struct ts_batch {
    * first value that was truncated. */
   uint64_t *truncated;
   uint8_t *reached;       /* NULL, or a byte per notes->statement: 1 once it was executed */
-  uint8_t *endless;       /* likewise: 1 if an event that never ends executed it */
+  uint8_t *endless;       /* like `reached`: 1 if an event that never ends executed it */
   struct ts_trace *trace; /* NULL, or where to record the inner steps of an event */
   /* NULL, or called periodically during a very long event. It returns nonzero to request a
    * stop. */
@@ -113,8 +113,8 @@ struct ts_trace {
   uint32_t n;                 /* words produced; those beyond the capacity are not written */
   uint32_t capacity;          /* words that `at` can hold */
   uint32_t last;              /* record of the last step of the event that was returned */
-  struct ts_guide *guide;     /* or NULL */
-  const struct ts_draw *draw; /* or NULL; excludes a guide */
+  struct ts_guide *guide;     /* may be NULL */
+  const struct ts_draw *draw; /* may be NULL; excludes a guide */
 };
 
 /* The entry point to a model's embedded C, which is compiled separately. `struct ts` begins

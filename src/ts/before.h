@@ -5,7 +5,7 @@
 #include "ts/list.h"
 
 enum predecessors_kind {
-  PREDECESSORS_FILTERED, /* those that ts_code.predecessors() lists */
+  PREDECESSORS_FILTERED, /* the predecessors that ts_code.predecessors() lists */
   PREDECESSORS_ALL       /* all that the variable types allow */
 };
 /* UNKNOWN means that the model cannot compute the predecessors of this state. */

@@ -61,11 +61,11 @@ struct ltl_node;
 
 struct claim {
   enum claim_kind kind;
-  const char *name; /* by which the user selects it; unique within a model */
+  const char *name; /* the user selects it by this; unique within a model */
   const char
       *alias; /* another name that selects it, or NULL; the automata of a file share one */
   const char *description;     /* "ltl p", "never claim never_0" */
-  const char *text;            /* of a formula, if the description has only its name; or NULL */
+  const char *text;            /* its formula, if the description has only the name; or NULL */
   struct ts_position position; /* in the model; none if it comes from the command line */
   bool is_requested;           /* supplied by the user, not by the model */
   bool continues_file;         /* an automaton after the first of its file */
@@ -91,7 +91,7 @@ struct claim {
    * differs from an accepted one only in repeated letters; or NULL. A reduced search that finds
    * no error with it proves this claim. Its errors prove nothing. */
   const struct claim *closure;
-  const struct claim *original; /* of a closure; otherwise NULL */
+  const struct claim *original; /* the claim of which this is the closure; otherwise NULL */
   /* The reductions must be those of a checkpoint of a format up to 19: stutter invariance is
    * only what the front end states, and cycles are cut by the numbers of the locations. */
   bool is_basic;
@@ -107,7 +107,7 @@ struct claim {
    * it holds violates the claim at once, and that proves the property. */
   const char *goal;
   const struct ltl_node *formula;          /* its origin, for the front end; or NULL */
-  const struct claim_condition *condition; /* or NULL */
+  const struct claim_condition *condition; /* may be NULL */
 };
 
 /* A suffix for the name of a Promela formula. It selects the claim as Spin's verifier runs

@@ -17,7 +17,7 @@
 #include <assert.h>
 
 enum {
-  MIN_BITS = 128,      /* of a shape's slots; narrower states are packed faster than encoded */
+  MIN_BITS = 128,      /* states whose slots have fewer bits are packed faster than encoded */
   MIN_STRIDE = 32,     /* one vector register */
   FIELDS_PER_WORD = 4, /* on average; more would make decoding slow */
   SPARE_FIELDS = 64,
@@ -28,7 +28,7 @@ enum {
 struct field {
   uint64_t mask;      /* over word `word` of the row */
   uint16_t word, out; /* `out`: its word in the encoding */
-  uint8_t shift;      /* its first bit there */
+  uint8_t shift;      /* its first bit in word `out` */
 };
 
 /* The state that was handled last, in both forms. */
@@ -38,8 +38,8 @@ struct latest {
 
 struct codec {
   struct budget *budget;
-  size_t size;    /* of this block, with all tables */
-  uint32_t words; /* of a row, without its length */
+  size_t size;    /* the size of this block, with all tables */
+  uint32_t words; /* the words of a row, without its length */
   uint32_t bits, max_bits;
   uint32_t n_fields, max_fields;
   enum codec_phase phase;
@@ -50,7 +50,7 @@ struct codec {
   uint64_t *covered;      /* the bits of the fields */
   uint64_t *ones, *zeros; /* adjacent: the bits that were 1, and 0, in some observed state */
   uint64_t *tops;         /* over the encoding: the last bit of each field */
-  uint64_t *difference;   /* of the row that is being encoded, where it has one */
+  uint64_t *difference;   /* by word of the row that is being encoded, where it differs */
   /* The fields of word i are by_word[first_field[i]] up to by_word[first_field[i + 1]]. */
   uint16_t *first_field, *by_word;
   uint16_t *pending; /* the fields of the words with a difference */

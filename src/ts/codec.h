@@ -19,8 +19,8 @@
 #include "base/sink.h"
 
 enum {
-  CODEC_MAX_BYTES = 1024,  /* of an encoded state */
-  CODEC_MAX_STRIDE = 8192, /* of a row; bounds the tables, which every search allocates */
+  CODEC_MAX_BYTES = 1024,  /* the longest encoded state */
+  CODEC_MAX_STRIDE = 8192, /* the longest row; bounds the tables, which each search allocates */
   CODEC_SAMPLE = 8192      /* states to learn from */
 };
 

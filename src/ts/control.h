@@ -59,7 +59,7 @@ enum { TS_ACCESS_KINDS = 9 };
 /* How one step accesses one item. The 16-bit members are sets of enum ts_access_kind. */
 struct ts_access {
   uint32_t item;
-  uint16_t kinds; /* of the whole step, until other processes may move again */
+  uint16_t kinds; /* the kinds in the whole step, until other processes may move again */
   uint16_t guard; /* the kinds that decide whether the step is enabled */
   /* Kinds that are an error for every other process while this one lives (`xr`, `xs`). They
    * never cause a conflict. */
@@ -182,7 +182,7 @@ struct ts_step {
 struct ts_process {
   uint32_t location_slot; /* holds the location, counted from 0; TS_NONE: there is only one */
   uint32_t first, n_locations; /* its locations, in the numbering across all processes */
-  uint32_t initial;            /* its initial location, in that numbering */
+  uint32_t initial;            /* its initial location, numbered like `first` */
   /* The process exists while the value of live_slot is above `number` and the value of tag_slot
    * is `tag`. A slot of TS_NONE imposes no condition. */
   uint32_t live_slot, number, tag_slot, tag;

@@ -24,8 +24,8 @@ struct drawn {
   struct list list;
   uint32_t listed; /* the choice of the events that are listed; 0: the model's own */
   bool has_failed;
-  struct ts_draw how; /* of the current call */
-  size_t bytes;       /* of this block, which ends with the three arrays */
+  struct ts_draw how; /* the parameters of the current call */
+  size_t bytes;       /* the size of this block, which ends with the three arrays */
   uint64_t *others;   /* a bitmap of all actions */
   uint8_t *state;     /* a row for a state with its input */
   uint32_t *holder;   /* by action: the note of its last drawn edge */

@@ -15,7 +15,7 @@
 
 struct drawn_config {
   uint32_t first_choice;          /* lower choices are those of the model's own events */
-  uint32_t max_steps;             /* of one event */
+  uint32_t max_steps;             /* bounds one event */
   uint64_t seed;                  /* is combined with that of each event */
   const struct ts_channel *input; /* buffered, with one field; or NULL */
 };

@@ -28,7 +28,7 @@ struct ts_events {
   const struct ts_edge *edge;
   const uint8_t *row;
   uint64_t n_fired; /* the events in all batches so far */
-  uint32_t n_left;  /* those of the batch that ts_events_next() has yet to return */
+  uint32_t n_left;  /* events of the batch that ts_events_next() has yet to return */
   int32_t status;   /* enum ts_status, of the latest batch */
 };
 

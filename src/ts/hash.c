@@ -38,7 +38,7 @@ struct hash {
   struct budget *budget;
   size_t size;
   uint64_t start; /* the seed's contribution, and all constant terms if `fixed` */
-  uint32_t words; /* of the longest row */
+  uint32_t words; /* the words of the longest row */
   bool fixed, native;
   bool ordered; /* components ascend, so mix_parts() visits no word twice */
   struct words_range part[WORDS_PARTS];

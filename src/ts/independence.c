@@ -31,7 +31,7 @@ struct independence {
   const struct ts_shape *shape;
   const uint32_t *rank; /* by action: its position in the caller's order; NULL: its number */
   struct budget *budget;
-  uint32_t words; /* of one bitmap; a row has two */
+  uint32_t words; /* the length of one bitmap; a row has two */
   struct inverted readers, writers;
   /* By action, or NULL: the bitmap of the independent actions, followed by the bitmap of those
    * of lower rank. */

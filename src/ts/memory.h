@@ -10,7 +10,7 @@
 
 enum ts_memory_request {
   TS_MEMORY_BEGIN,     /* reset, for a search or for the first replay of a trail file */
-  TS_MEMORY_END,       /* that is over */
+  TS_MEMORY_END,       /* ends what TS_MEMORY_BEGIN began */
   TS_MEMORY_RESET,     /* restore the initial contents and forget the mark */
   TS_MEMORY_MARK,      /* remember the current contents */
   TS_MEMORY_REWIND,    /* restore the marked contents, if any, to fire an event a second time */
@@ -37,16 +37,16 @@ struct ts_trail_requests {
 enum ts_doubt {
   TS_DOUBT_NONE,
   TS_DOUBT_TWO_ANSWERS,  /* the code had different results in one state */
-  TS_DOUBT_LATER_SEARCH, /* it made a call that is not in the journal */
+  TS_DOUBT_LATER_SEARCH, /* the code made a call that is not in the journal */
   TS_DOUBT_EARLIER_RUN,  /* the code had run before the first search, or in another load */
   TS_DOUBT_SHARED_INPUT  /* another check may have taken the standard input */
 };
 
 struct ts_external {
-  const char *name; /* of something through which the code reaches such state */
+  const char *name; /* names something through which the code reaches external state */
   bool reads_input;
   bool allows_trials;  /* the code can run again, and change nothing outside the process */
-  enum ts_doubt doubt; /* since TS_MEMORY_BEGIN */
+  enum ts_doubt doubt; /* what has arisen since TS_MEMORY_BEGIN */
   /* The driver may raise these before the first search: */
   enum ts_doubt doubt_of_load; /* applies to every search */
   bool has_later_searches;
@@ -54,7 +54,7 @@ struct ts_external {
 
 struct ts_memory {
   void (*request)(struct ts_memory *, enum ts_memory_request);
-  bool has_changed;             /* at some time since the model was loaded */
+  bool has_changed;             /* it has changed at some time since the model was loaded */
   bool changes_after_setup;     /* kept only with external state; see native/untracked.c */
   bool is_aside;                /* TS_MEMORY_SET_ASIDE has had the memory for its copy */
   bool is_large;                /* a request takes far longer than an ordinary event */
@@ -72,10 +72,10 @@ struct ts_memory {
   /* What that test finds: */
   bool decides_steps;    /* as two results of one call in one state, or a walk, have shown */
   uint64_t n_statements; /* the recorded calls of c_code */
-  uint32_t rigour;       /* of the test that it has passed (check/dependence.h), or 0 */
+  uint32_t rigour; /* the rigour of the test that it has passed (check/dependence.h), or 0 */
   size_t bytes;
   const char *variables;       /* some that have changed, as a list in words; NULL: unknown */
-  struct ts_position position; /* of the code that changed it; file NULL: unknown */
+  struct ts_position position; /* the code that changed it; file NULL: unknown */
   struct ts_trail_requests *requests; /* NULL: the code makes none */
 };
 

@@ -13,7 +13,7 @@
 struct slot_range {
   struct ts_slot slot;
   int32_t low, high;
-  int32_t last; /* in the state that was added last */
+  int32_t last; /* its value in the state that was added last */
 };
 
 /* The list of values of one of the first OBSERVED_SLOTS slots; of later slots only the range is

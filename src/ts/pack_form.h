@@ -35,10 +35,10 @@ struct pack_narrow { /* a signed slot with fewer bits than its bytes hold */
 
 struct pack {
   struct budget *budget;
-  size_t size;           /* of this block, all tables included */
-  uint32_t stride;       /* of rows */
-  uint32_t words;        /* of the longest row */
-  uint32_t max_bytes;    /* of a row */
+  size_t size;           /* the size of this block, all tables included */
+  uint32_t stride;       /* the stride of rows */
+  uint32_t words;        /* the words of the longest row */
+  uint32_t max_bytes;    /* the largest size of a row */
   uint32_t header;       /* bytes of the length prefix; 0: fixed length */
   uint32_t bitmap_bytes; /* bytes of the bitmap that follows it; 0: dense form */
   uint32_t max_packed;   /* bytes of the longest packed row */

@@ -13,7 +13,7 @@
 
 struct ts_path {
   uint32_t first, n; /* its steps in ts_paths.action; n > 0 */
-  uint32_t choice;   /* among the events that have these steps */
+  uint32_t choice;   /* selects among the events that have these steps */
 };
 
 struct ts_paths {

@@ -9,7 +9,7 @@
 
 struct recorder_access {
   int32_t low, high; /* the range of the cell's old value */
-  int32_t by;        /* its new value if is_set, else what is added */
+  int32_t by;        /* the cell's new value if is_set, else what is added */
   bool is_set, is_touched;
 };
 

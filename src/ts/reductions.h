@@ -19,7 +19,7 @@ enum ts_reduction {
   REDUCE_CALLS = 16, /* a process that has reached its end is removed at once */
   REDUCE_SYMMETRY = 32, /* states are identified under renamings of processes */
   REDUCE_POR = 64,      /* partial order reduction */
-  REDUCE_ALL = 127,     /* of an explicit search, which --reduce may name */
+  REDUCE_ALL = 127,     /* the reductions of an explicit search, which --reduce may name */
   REDUCE_STAY = 128     /* for the symbolic engine: ended processes are removed last */
 };
 

@@ -21,7 +21,7 @@ enum { SAMPLES_RANKS = 34 };
 struct sample {
   uint32_t rank, length;
   uint32_t n_chosen;      /* events of the reduced set; 0: the state was fully expanded */
-  const uint32_t *chosen; /* their actions */
+  const uint32_t *chosen; /* the actions of the reduced set */
   const uint8_t *state;   /* a whole row */
 };
 

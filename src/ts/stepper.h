@@ -43,7 +43,7 @@ struct stepper_path {
    * and which is not full. Without a message it removes one. `is_first`: the message may
    * overtake all others, or the first one is removed. */
   bool (*transfer)(struct stepper_path *, uint32_t cell, const int32_t *message, bool is_first);
-  bool *failed_assertion; /* if not NULL, that is noted here, and the path goes on */
+  bool *failed_assertion; /* if not NULL, a failed assertion sets it, and the path goes on */
 };
 
 enum stepper_end {
@@ -70,7 +70,7 @@ enum ts_condition_kind {
   TS_LEAF,
   TS_SUM, /* the subject, a struct ts_sum, is at most 0 */
   TS_NOT,
-  TS_AND, /* these two evaluate their operands in order, until one decides */
+  TS_AND, /* TS_AND and TS_OR evaluate their operands in order, until one decides */
   TS_OR,
   TS_INITIAL, /* from here on they are temporal, and their operands must not fail */
   TS_NEXT,    /* EX, E U and A U of CTL, on runs that end in a state without successors */
@@ -80,9 +80,9 @@ enum ts_condition_kind {
 
 struct ts_condition {
   enum ts_condition_kind kind;
-  bool is_temporal;                    /* it or some operand is */
+  bool is_temporal;                    /* the condition or some operand is temporal */
   struct ts_condition *operand, *next; /* the first operand; the next one of the parent */
-  const void *subject;                 /* of a leaf, for the stepper */
+  const void *subject;                 /* what a leaf tests, for the stepper */
   uint32_t index;
   const void *origin; /* what it was translated from, for ts_stepper.holds; or NULL */
 };

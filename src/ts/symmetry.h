@@ -135,10 +135,10 @@ struct ts_group {
   const struct ts_implication *implication;
   bool overstates_reached; /* some implication need not hold, even from a symmetric start */
   enum ts_worth worth;     /* for the driver, which may try the group on a sample of states */
-  uint64_t hash;           /* of the tables that decide the representatives */
+  uint64_t hash;           /* covers the tables that decide the representatives */
 };
 
-struct ts_removals { /* of one process */
+struct ts_removals { /* the removals of one process */
   struct ts_place location;
   const uint32_t *action; /* by location: the one that would remove it there, or TS_NONE */
   /* Unless NULL, the action is executable only if this is true of `clause` and the state. */

@@ -22,8 +22,8 @@ static inline const char *ts_memory_model_name(enum ts_memory_model model) {
 /* In the order of the choices of --reading. Each doubts more guesses than the one before. */
 enum ts_reading {
   TS_READ_USUAL,
-  TS_READ_PLAIN, /* those about steps, channels and init */
-  TS_READ_WEAK,  /* and those about variables */
+  TS_READ_PLAIN, /* doubts the guesses about steps, channels and init */
+  TS_READ_WEAK,  /* also doubts the guesses about variables */
   TS_READINGS
 };
 
@@ -49,8 +49,8 @@ struct ts_weak_names {
 
 /* A step that reads and writes memory directly. */
 struct ts_locked_step {
-  struct ts_position position; /* of its first store */
-  const char *text;            /* likewise */
+  struct ts_position position; /* the position of its first store */
+  const char *text;            /* the text of its first store */
   enum ts_lock_reason {
     TS_LOCK_EXCHANGE, /* an atomic sequence that loads one variable and then stores it */
     TS_LOCK_STATED,   /* by --locked */
@@ -125,9 +125,9 @@ enum ts_mark_kind { TS_MARK_DELAY, TS_MARK_COMMIT, TS_MARK_OLD_VALUE };
 
 struct ts_mark {
   enum ts_mark_kind kind;
-  uint32_t step; /* within the event, from 0 */
-  uint32_t slot; /* of the variable or element, in the model without a claim */
-  int32_t value; /* that is stored, committed or loaded */
+  uint32_t step; /* the step within the event, from 0 */
+  uint32_t slot; /* the variable or element, in the model without a claim */
+  int32_t value; /* the value that is stored, committed or loaded */
   /* For TS_MARK_OLD_VALUE: the value that has not arrived, and the number of the process in
    * whose buffer it waits. Under TS_RA that is TS_NONE. */
   int32_t newer;

@@ -174,7 +174,7 @@ static uint64_t groups_allow(const char *root, const struct resource *resource) 
 /* An allowance for the stack, which rarely takes more. */
 #define STACK_BYTES ((uint64_t)128 << 10)
 
-struct pages { /* of /proc/self/statm, in bytes */
+struct pages { /* /proc/self/statm, in bytes */
   uint64_t total, resident, shared, data;
 };
 

@@ -41,8 +41,8 @@ typedef void object_region(void *context, const void *at, size_t bytes, int add)
 void object_variables(const void *symbol, object_region *, void *context);
 
 struct object_traits {
-  bool has_libraries; /* of its own: those that it needs and that were loaded with it */
-  bool has_constructors, has_thread_locals; /* in it or in them */
+  bool has_libraries;                       /* libraries that it needs were loaded with it */
+  bool has_constructors, has_thread_locals; /* in the object or in those libraries */
 };
 
 /* Reports the names that an object from dlopen() and its own libraries take from elsewhere.

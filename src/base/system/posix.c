@@ -176,7 +176,7 @@ struct ticker {
   struct system_timer *timer;
   int number;
   double seconds;
-  bool counts_cpu; /* that of the whole process */
+  bool counts_cpu; /* it counts the whole process's CPU time */
   pid_t process;
   pthread_t target, thread;
   struct thread_latch ended;

@@ -45,7 +45,7 @@ struct batch {
   struct child *reply; /* n_all of them, of which the first n have run */
   uint32_t n, n_all, n_printed;
   uint32_t n_unlisted; /* models in which `cairn test` has found no check */
-  int width;           /* of the first column, once the heading is printed */
+  int width;           /* the first column's width, once the heading is printed */
 };
 
 static inline bool batch_is_test(const struct batch *s) {

@@ -33,7 +33,7 @@ enum child_text {
 struct child_head {
   bool was_stopped; /* by a signal, which may have reached only the child, as SIGXCPU does */
   enum outcome_verdict verdict;
-  int status;    /* with which the check alone would exit */
+  int status;    /* the exit status that the check alone would have */
   bool searched; /* the next members are valid */
   bool is_vacuous, is_reduced;
   uint64_t stored, largest; /* states of the search that decides, and of the largest one */
@@ -45,13 +45,13 @@ struct child_head {
   bool is_void;     /* its rank may have had other files, so rank 0 must repeat it */
   bool was_cut_off; /* by child_stop_if_short_of_cores() */
   uint64_t resident;
-  double seconds, elapsed; /* of the searches, and of all */
+  double seconds, elapsed; /* the time of the searches, and of the whole check */
   uint64_t length[CHILD_TEXTS];
 };
 
 struct driver;
 
-struct child_share { /* of the machine; all 0: the whole */
+struct child_share { /* a share of the machine; all 0: the whole */
   uint32_t cores;
   uint64_t memory; /* unless its --memory is less */
   bool withholds_trails;
@@ -74,18 +74,17 @@ struct child {
    * check or NULL, and as in struct driver_mode. */
   const char *words, *command, *test_suffix;
   bool wants_json, skips_shortening;
-  bool
-      is_trial; /* of some fences: it writes no trail, and makes no check without weak memory */
-  struct child_share share;        /* with one, it shows no progress */
-  const struct child_hooks *hooks; /* or NULL */
-  const char **hint;               /* texts for those */
+  bool is_trial;            /* it tests fences: no trail, and no check without weak memory */
+  struct child_share share; /* a child with a share shows no progress */
+  const struct child_hooks *hooks; /* may be NULL */
+  const char **hint;               /* texts for `hooks` */
   uint32_t n_hints;
-  bool wants_trail; /* from those */
+  bool wants_trail; /* `hooks` are to write CHILD_TRAIL */
   bool lists_inputs;
   bool is_first;  /* of its command, and alone: no other check has read the standard input */
   bool is_served; /* it runs for another rank */
   struct ranks *ranks; /* needed unless `rank` is 0 */
-  uint32_t rank;       /* that runs it, with one core and its own memory; 0: this process */
+  uint32_t rank; /* the rank that runs it, with one core and its own memory; 0: this process */
   struct ranks_message message; /* the reply of that rank, until child_finish() */
   pid_t pid;
   bool is_stopped; /* by child_stop() */

@@ -32,8 +32,8 @@ static const struct timespec FORWARDING_TIME = {.tv_nsec = 300000000}; /* of a r
 /* ---- what the ranks find out about their hosts ---- */
 
 enum {
-  WORK_PER_SECOND = 10000000, /* of a search: events and expansions */
-  HOST_LATENCY = 100,         /* of a round between the ranks of one host, in that work */
+  WORK_PER_SECOND = 10000000, /* a search's events and expansions */
+  HOST_LATENCY = 100,         /* the work that a round between the ranks of one host costs */
   LATENCY_SAMPLES = 4
 };
 

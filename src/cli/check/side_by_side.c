@@ -44,7 +44,7 @@ struct check {
 
 struct side_by_side {
   struct arena *arena;
-  const struct cluster *cluster; /* or NULL */
+  const struct cluster *cluster; /* may be NULL */
   uint32_t *free_rank;           /* with that: a stack of `free_cores` */
   struct children children;
   struct check *check;
@@ -55,10 +55,10 @@ struct side_by_side {
   uint64_t free_memory;
   struct child **running; /* at most one for each core */
   uint32_t n_running;
-  bool rest_is_alone; /* since a check has been cut off */
+  bool rest_is_alone; /* a check was cut off, so the others run alone */
   double began;
   double held_since; /* the next check has waited to run alone; 0 if it does not */
-  double idle_since; /* for half of the cores; 0 if they are busy */
+  double idle_since; /* since when half of the cores are idle; 0 if they are busy */
 };
 
 struct side_by_side *side_by_side_open(const struct options *o, struct children checks,

@@ -12,8 +12,8 @@
 
 enum side_by_side_end {
   SIDE_BY_SIDE_ALL,     /* the caller wants all replies, unless a signal comes */
-  SIDE_BY_SIDE_ANY,     /* it may stop after any */
-  SIDE_BY_SIDE_GROWING, /* likewise, and each check is larger than the one before */
+  SIDE_BY_SIDE_ANY,     /* the caller may stop after any reply */
+  SIDE_BY_SIDE_GROWING, /* as SIDE_BY_SIDE_ANY, and each check is larger than the one before */
 };
 
 struct side_by_side;

@@ -15,12 +15,12 @@ struct sizes {
   uint32_t n_macros, n;
   struct sizes_macro {
     const char *name;
-    int64_t *at;       /* its values, ascending; or NULL, if they are */
-    const char **word; /* these words */
+    int64_t *at;       /* its values, ascending; NULL if they are words */
+    const char **word; /* its values, if `at` is NULL */
     uint32_t n, capacity;
   } macro[SIZES_MAX_MACROS];
   struct sizes_size {
-    uint32_t rank[SIZES_MAX_MACROS]; /* of each macro's value */
+    uint32_t rank[SIZES_MAX_MACROS]; /* by macro: the index of its value */
   } * size;
 };
 

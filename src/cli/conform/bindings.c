@@ -25,7 +25,7 @@ struct bindings {
     struct node *at; /* the first is the empty trie */
     uint32_t n, capacity;
   } nodes;
-  struct hash_table table; /* of the others */
+  struct hash_table table; /* finds all nodes but the first */
   struct text pattern, text, name;
 };
 

@@ -33,7 +33,7 @@ enum { CONFORM_LISTED = 8 }; /* alternatives, and obstacles */
 /* A line that the model could print in place of the log's. */
 struct alternative {
   const char *text;
-  bool is_whole;          /* or else only its beginning */
+  bool is_whole;          /* false: `text` is only the beginning */
   const char *difference; /* if only values differ: "model 2, log 3"; else NULL */
   uint32_t distance;
   struct ts_position position;
@@ -63,18 +63,18 @@ struct bound_match {
 struct failed_key { /* one that does not conform, or is not known to */
   const char *name;
   enum conform_verdict verdict;
-  uint32_t line; /* that the verdict names, or 0 */
+  uint32_t line; /* the line that the verdict names, or 0 */
 };
 
 /* Its texts are in the model's arena. */
 struct conformance {
   const char *log; /* the names of its files */
-  bool is_merged;  /* there are several */
+  bool is_merged;  /* the log has several files */
   enum conform_verdict verdict;
   const char *message;
   bool is_error;             /* the message was printed as an error */
   bool selects_in_log_alone; /* --only was not applied to the model's lines */
-  const char *key; /* of --split, to which the message and the details belong; or NULL */
+  const char *key; /* the --split key that the message and details are about; or NULL */
   struct {
     uint32_t n, n_checked;
     struct {
@@ -82,7 +82,7 @@ struct conformance {
       uint32_t n, capacity;
     } failed;
   } keys;
-  uint32_t n_lines, n_skipped; /* that count, and the others that are not blank */
+  uint32_t n_lines, n_skipped; /* lines that count, and other lines that are not blank */
   uint32_t n_explained;
   struct next_line *next; /* by file; none if it conforms, or was not searched */
   struct bound_match *bound;
@@ -100,8 +100,8 @@ struct conformance {
 
 /* How the lines of all logs are read. */
 struct log_format {
-  struct fields *fields; /* or NULL */
-  struct pattern *key;   /* of --split, unless that has a template; or NULL */
+  struct fields *fields; /* may be NULL */
+  struct pattern *key;   /* the pattern of --split; NULL if it has none, or a template */
   struct patterns bound;
 };
 
@@ -119,7 +119,7 @@ struct level_facts {
   const char *message; /* why it is undecided */
 };
 
-struct format_list { /* of some of the model's prints */
+struct format_list { /* the formats of some of the model's prints */
   struct runs *runs;
   const char **at;
   uint32_t n, capacity;
@@ -134,10 +134,10 @@ struct log_check {
   struct arena *arena; /* closed after this log */
   const struct log_format *format;
   struct level_facts *level;
-  uint32_t number; /* of the log, from 1, and of the operand that names its first file */
+  uint32_t number; /* the log's number, from 1, and that of its first file's operand */
   enum conform_verdict least_shown; /* lower verdicts get no explanation, trail or note */
-  bool skips_explanation;           /* of a mismatch, which will not be reported */
-  bool has_noted_shortened;         /* for this log, under any key */
+  bool skips_explanation;           /* a mismatch will not be reported */
+  bool has_noted_shortened;         /* `shortened` was reported for this log, under any key */
   struct log_file *file;
   uint32_t n_files;
   struct keys *keys; /* NULL without --split */
@@ -162,7 +162,7 @@ struct log_check {
    * cut.
    */
   struct refusals {
-    struct arena *arena; /* or NULL */
+    struct arena *arena; /* may be NULL */
     struct line_set texts;
     struct refusal {
       int32_t count;      /* where it was last rejected */
@@ -171,7 +171,7 @@ struct log_check {
     } * at; /* two for each text: as a beginning, and whole */
     uint32_t n, capacity;
   } refused;
-  struct event_list path; /* that a search has found, in the reduced model */
+  struct event_list path; /* a search's result, in the reduced model */
   /* During log_search(): the current stretch, and that and the state in which `path` begins. */
   struct stretch *stretch, *path_stretch;
   uint32_t path_start;
@@ -181,9 +181,9 @@ struct log_check {
   struct ts_edge fault;
   struct invariant_failure violation;
   struct remarks remarks;  /* one for each line that it prints */
-  const uint32_t *file_of; /* by those lines */
-  uint32_t binding;        /* under which it prints them */
-  const char *shortened; /* if it conforms: the first of them that --ignore changes, or NULL */
+  const uint32_t *file_of; /* by printed line: the file that has it */
+  uint32_t binding;        /* the binding under which `run` prints its lines */
+  const char *shortened;   /* if it conforms: the first line that --ignore changes, or NULL */
   struct conformance *result;
 };
 

@@ -17,7 +17,7 @@ enum { DIGITS = 8, BINDING_WORD = 0, FILE_WORDS = 1 }; /* the latter is the firs
 enum { PARENT_WORD = 0, FILE_WORD = 1, LINK_WORDS = 2 };
 
 struct link {      /* how a cut was reached */
-  uint32_t parent; /* its index in the set before */
+  uint32_t parent; /* the parent's index in the previous set */
   uint32_t file;
 };
 
@@ -26,13 +26,13 @@ struct cuts {
   struct bindings *bindings;
   const struct log_file *file;
   uint32_t n_files;
-  size_t width; /* of the text of a cut */
+  size_t width; /* the length of a cut's text */
   bool is_plain;
   char *implied, *candidate, *chosen;
   struct text candidates, set;
   bool records;
   struct {
-    struct link **at; /* for the set after each line */
+    struct link **at; /* by line: the links of the set after it */
     uint32_t n, capacity;
   } links;
 };

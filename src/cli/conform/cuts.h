@@ -16,7 +16,7 @@ struct log_file {
   const char *name;
   struct spool *spool; /* its texts are patterns (bindings.h); may be NULL if n is 0 */
   int32_t n;           /* lines that count */
-  bool lacks_newline;  /* after the last of those */
+  bool lacks_newline;  /* the last line that counts has no newline */
 };
 
 struct log_cut {

@@ -15,7 +15,7 @@
 
 struct piece {
   const char *literal;
-  const char *path; /* of the field after it; NULL in the last piece */
+  const char *path; /* the field after `literal`; NULL in the last piece */
   bool was_found;
   bool is_optional;   /* a line of this file was built without it */
   bool is_in_remains; /* see fields_find_remains() */

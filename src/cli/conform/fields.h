@@ -40,7 +40,7 @@ void fields_begin_file(struct fields *);
 
 struct fields_line {
   const char *text;
-  const char *key; /* of --split, or NULL */
+  const char *key; /* the line's key for --split, or NULL */
   /* Each may be NULL: */
   const char *misspelt;          /* a missing field for which the record has a similar key */
   const char *wrapper;           /* the key under which Docker or journald has put a record */

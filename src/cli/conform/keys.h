@@ -9,14 +9,14 @@ struct keys {            /* all zero at first */
   struct line_set names; /* in the order of their appearance */
   struct {
     struct key_chain {
-      uint32_t first, last; /* in `lines` */
+      uint32_t first, last; /* indices into `lines` */
     } * at;
     uint32_t n, capacity;
   } chains; /* by name */
   struct {
     struct key_line {
       uint32_t file;
-      int32_t index; /* in its spool */
+      int32_t index; /* its index in the file's spool */
       uint32_t next; /* line of the same key, or TS_NONE */
     } * at;
     uint32_t n, capacity;

@@ -18,9 +18,9 @@ enum { MAX_TRACED = 200000 }; /* statements and states, in the search for obstac
 /* How well a state shows the mismatch. */
 enum score { NO_SCORE, BEFORE_LINE, AT_LINE, STUCK, HAS_NEAREST };
 
-struct approach {    /* of a control location to the nearest print that fits */
+struct approach {    /* the way from a control location to the nearest print that fits */
   uint32_t distance; /* 1 at the print; 0: there is no silent path */
-  uint32_t print;    /* its statement */
+  uint32_t print;    /* the print's statement */
 };
 
 struct expected {    /* the next line of a file */

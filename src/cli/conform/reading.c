@@ -24,8 +24,8 @@ struct reading {
   uint32_t naming_line;  /* the first that was dropped, and has fields outside any object */
   uint32_t lacking_line, n_lacking; /* records that were dropped, and lack the first field */
   uint32_t hiding_line;  /* the first that was dropped, but would count without its prefix */
-  uint32_t stamped_line; /* likewise, if that is only a timestamp or a container's name */
-  int depth;             /* for fields_find_remains() */
+  uint32_t stamped_line; /* like hiding_line, if the prefix is a timestamp or a container */
+  int depth;             /* open braces, for fields_find_remains() */
   /* Of the current line: */
   struct text plain, trial, key;
 };

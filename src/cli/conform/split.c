@@ -23,14 +23,14 @@ struct key_verdict {
 
 struct splitting {
   struct log_check *whole;
-  uint32_t key; /* that is being checked */
+  uint32_t key; /* the key being checked */
   struct text signature;
   struct line_set signatures;
   struct {
     struct key_verdict *at; /* by signature */
     uint32_t n, capacity;
   } cached;
-  uint32_t line; /* that the key's verdict names, or 0 */
+  uint32_t line; /* the line that the key's verdict names, or 0 */
 };
 
 /* ---- the lines of one key ---- */

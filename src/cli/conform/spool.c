@@ -15,7 +15,7 @@ static const uint64_t MAX_BYTES = UINT64_C(4) << 30;
 
 struct page {
   uint32_t number;
-  uint32_t start[PAGE_LINES]; /* of each line in `bytes` */
+  uint32_t start[PAGE_LINES]; /* each line's offset in `bytes` */
   struct text
       bytes; /* for each line its number and both texts; an empty original is the text */
 };

@@ -7,7 +7,7 @@
 #include "driver/load/loader.h"
 
 struct log_line {
-  uint32_t number;             /* in the log */
+  uint32_t number;             /* the line number in the log */
   const char *text, *original; /* what counts of it, and all of it */
 };
 

@@ -16,16 +16,16 @@
 #include <string.h>
 
 enum {
-  SEARCH_BYTES = 32 << 20, /* of the best-first search, and of the paths of a stretch */
-  BUDGET_PART = 8,         /* which may also take no more than this part of the memory limit */
-  NODE_BYTES = 64,         /* that a best-first search needs beside each state */
-  MIN_LINES = 1000         /* of a stretch, so that the first states of all take little space */
+  SEARCH_BYTES = 32 << 20, /* for the best-first search, and for the paths of a stretch */
+  BUDGET_PART = 8,         /* SEARCH_BYTES is at most this part of the memory limit */
+  NODE_BYTES = 64,         /* what a best-first search needs beside each state */
+  MIN_LINES = 1000 /* lines per stretch, so that the first states of all take little space */
 };
 
 struct stretch {
   struct stretch *before;          /* NULL in the first */
   struct restricted_starts starts; /* its initial states; none in the first */
-  struct line_set partial;         /* their unfinished lines, to which they refer by number */
+  struct line_set partial; /* the unfinished lines of `starts`, which refer to them by number */
   int32_t first_count;
   /* After this many states it was found too large, and its last line was fixed; 0: not yet. A
    * repetition uses the same number, and so visits the same states. */
@@ -34,8 +34,8 @@ struct stretch {
 
 struct sweeping {
   struct log_check *check;
-  const struct runs_query *query; /* of the caller */
-  uint32_t restarts;              /* of the exploration, when the first stretch began */
+  const struct runs_query *query; /* the caller's */
+  uint32_t restarts;              /* the exploration's restarts before the first stretch */
   struct stretch *current, *next;
   /* In a repetition: the initial state of `next` to which a path is wanted. */
   const struct restricted_start *target;

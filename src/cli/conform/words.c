@@ -13,7 +13,7 @@ enum { NUMBER_BYTES = 11 }; /* of the longest, -2147483648 or 37777777777 */
 
 /* Two sets of prefixes. Bit n stands for the prefix of length n. */
 struct prefixes {
-  uint64_t at_end;      /* of the line so far; always has the empty one */
+  uint64_t at_end;      /* prefixes that end the line so far; always has the empty one */
   uint64_t before_code; /* in this line; the code may reach to any later byte */
 };
 
@@ -21,7 +21,7 @@ struct word_scan {
   struct runs *runs;
   const char *word;
   uint64_t seen;         /* all prefixes that were ever at the end */
-  struct prefixes entry; /* with which a print may begin */
+  struct prefixes entry; /* prefixes that may end the line when a print begins */
 };
 
 static struct prefixes unite(struct prefixes a, struct prefixes b) {

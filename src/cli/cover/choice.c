@@ -56,9 +56,9 @@ static void choose_greedily(struct cover *c) {
 struct ending {
   struct cover *c;
   struct cover_run *run; /* its `end` is that of the best continuation so far */
-  uint32_t n_needed;     /* of its events */
-  enum cover_end end;    /* in the view's state */
-  struct ts_event fault; /* which leads to that end */
+  uint32_t n_needed;     /* the events of `run` that its goals need */
+  enum cover_end end;    /* how a run ends in the view's state */
+  struct ts_event fault; /* the event that leads to `end` */
   bool is_shortest;      /* the continuation is from the breadth-first search */
 };
 

@@ -23,13 +23,13 @@
 enum {
   PATIENCE = 150,                /* random runs in a row that meet no new goal */
   RANDOM_WORK = 20000000,        /* events and inner steps of all random runs */
-  SMALL_STATES = 100000,         /* of the first search */
+  SMALL_STATES = 100000,         /* the state limit of the first search */
   MANY_LISTED = 16 * RUNS_LISTED /* paths of an action, for a goal that the first ones miss */
 };
 
 struct collection {
   struct cover *cover;
-  struct ts_effort effort; /* of the random runs */
+  struct ts_effort effort; /* spent on the random runs */
   /* By statement: whether the search has executed it; and the same before the current state. */
   uint8_t *reached, *reached_before;
   /* The search has met a fault while it joins the paths of atomic sequences. It must be
@@ -219,7 +219,7 @@ static void follow_prefix(struct cover *c, struct cover_run *run,
 
 /* Which events of each action branch() tries. */
 enum breadth {
-  FIRST_EVENTS, /* RUNS_LISTED of them */
+  FIRST_EVENTS, /* only the first RUNS_LISTED events */
   MANY_EVENTS   /* MANY_LISTED, but only while seeks_more() */
 };
 

@@ -26,7 +26,7 @@ struct cover_goal {
 
 enum cover_end {
   COVER_UNFINISHED, /* no end was found */
-  COVER_ENDLESS,    /* there is none */
+  COVER_ENDLESS,    /* the run has no end */
   COVER_DEADLOCK,
   COVER_ERROR,
   COVER_VALID_END
@@ -60,16 +60,16 @@ struct cover {
     struct cover_goal *at; /* the statements, and then the lines */
     uint32_t n, capacity;
   } goals;
-  uint32_t n_statements; /* among them; under --lines only the prints */
+  uint32_t n_statements; /* goals that are statements; under --lines only the prints */
   uint32_t *goal_of;     /* by ts_notes.statement; or TS_NONE */
   struct line_set lines;
   struct {
     struct cover_run *at;
     uint32_t n, capacity;
   } found;
-  uint32_t n_random;            /* of those */
+  uint32_t n_random;            /* random runs among `found` */
   struct cover_run *active;     /* the run that is being followed in runs->plain, or NULL */
-  uint32_t stamp;               /* of that run, or of the search's state */
+  uint32_t stamp;               /* identifies `active`, or the search's state */
   enum cover_line_use line_use; /* while no run is active */
   bool has_news;                /* an event of the search's state has met an open goal */
   uint64_t random;

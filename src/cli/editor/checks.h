@@ -13,11 +13,11 @@ struct checks {
   struct workspace *workspace;
   pid_t child; /* 0: none runs */
   struct rpc from;
-  json_t *id, *uri;    /* of the request, and of the model */
+  json_t *id, *uri;    /* the request's id, and the model's URI */
   uint64_t hash;       /* the model's, when the check began */
-  json_t *token;       /* of its progress, or NULL */
+  json_t *token;       /* the token for progress reports, or NULL */
   json_int_t creation; /* the request for the token, until it is answered; or 0 */
-  json_t *report;      /* of the last check, for its findings */
+  json_t *report;      /* the last check's report, for its findings */
   bool is_cancelled;
 };
 

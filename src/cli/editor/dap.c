@@ -25,8 +25,8 @@ struct adapter {
   struct debug_view view; /* its recording is NULL before the launch */
   json_t *breakpoints;    /* arrays of lines from 1, by path */
   const json_t *launch;   /* the request, until it is answered */
-  json_t *pending;        /* such a request that is yet to be run */
-  FILE *messages;         /* of the command, which go to `message_text` */
+  json_t *pending;        /* a launch request that is yet to be run */
+  FILE *messages;         /* the command's messages, which go to `message_text` */
   char *message_text;
   size_t message_size;
   bool stops_on_entry, has_ended;

@@ -169,7 +169,7 @@ static const struct symbol *receiver_before(const struct query *q, uint32_t at) 
 /* What may be written at the cursor. */
 struct context {
   char selector;              /* the '.', '@' or ':' before the word, or 0 */
-  const struct symbol *owner; /* that it selects from; NULL: unknown */
+  const struct symbol *owner; /* what the selector selects from; NULL: unknown */
   bool wants_label;
 };
 

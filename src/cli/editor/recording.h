@@ -19,13 +19,13 @@ struct recording {
   const char *caveat;   /* if the values at the failure are unknown: which are shown */
   size_t stride;
   uint8_t *states;      /* by position, and then the last one for recording_values() */
-  struct ts_edge *edge; /* that leads to a position, with the length of its state */
+  struct ts_edge *edge; /* by position: the edge to it, with the length of its state */
   struct steps steps;   /* prints into `text` */
   char *text;
   size_t size;
   struct recording_expression {
     char *text;          /* NULL: unused */
-    struct loaded model; /* which has it as its last measure and invariant */
+    struct loaded model; /* has `text` as its last measure and invariant */
   } expression[RECORDING_EXPRESSIONS];
   uint32_t n_compiled;
 };

@@ -12,7 +12,7 @@ struct rpc {
   int in, out; /* descriptors */
   char *buffer;
   size_t begin, end, capacity; /* the bytes that were read and not yet taken */
-  size_t to_skip;              /* of an oversized body */
+  size_t to_skip;              /* the unread rest of an oversized body */
   bool is_lost;                /* after a faulty header, until the next good one */
   char problem[200];
 };

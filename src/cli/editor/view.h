@@ -17,8 +17,8 @@ struct debug_view {
   uint32_t previous;                   /* where a step back leads */
   json_int_t first_line, first_column; /* 0 or 1, as the client counts */
   bool has_uris;                       /* the client writes paths as URIs */
-  json_t *names;                       /* of all threads so far; an id is 1 + an index */
-  struct arena *arena;                 /* for this position; NULL before the first */
+  json_t *names;       /* the names of all threads so far; an id is 1 + an index */
+  struct arena *arena; /* lasts while the position does; NULL before the first */
   struct ts_waiters processes;
 };
 

@@ -16,22 +16,22 @@ struct document {
   json_t *uri, *text, *version;
   const struct language *language;
   json_t *includes;     /* the URIs of the files that it reads, as keys */
-  json_t *diagnostics;  /* of its text: arrays by URI */
-  json_t *findings;     /* of the last check: likewise */
-  json_t *violations;   /* of that: objects of "uri", "range" and "trail" */
-  uint64_t hash;        /* of the settings and of all texts that it was read from */
+  json_t *diagnostics;  /* mistakes in its text: arrays by URI */
+  json_t *findings;     /* the last check's findings: arrays by URI */
+  json_t *violations;   /* the last check's violations: objects of "uri", "range" and "trail" */
+  uint64_t hash;        /* covers the settings and all texts that it was read from */
   bool is_stale;        /* it has changed since `diagnostics` were made */
   bool fails;           /* it cannot be read alone */
   bool has_no_includer; /* on disk, so no later typing mistake repeats the search */
   bool is_sought;       /* its includers have been looked for since files last changed */
-  bool is_skipped;      /* that search has only found an #include of it that is not reached */
-  bool is_on_disk;      /* the editor has not opened it (includers.h) */
+  bool is_skipped; /* the search for includers has only found an #include that is not reached */
+  bool is_on_disk; /* the editor has not opened it (includers.h) */
 };
 
 struct workspace {
   struct rpc rpc;
   struct document *documents;
-  json_t *arguments; /* of `cairn check`, from the settings */
+  json_t *arguments; /* the settings' arguments for `cairn check` */
   json_t *published; /* the diagnostics that the editor has, by URI */
   json_t *client;    /* the parameters of `initialize` */
   json_int_t n_requests;

@@ -16,7 +16,7 @@ struct fence_trial {
   const bool *set;
   enum outcome_verdict verdict;
   uint32_t strength;     /* 0 unless it has passed */
-  const uint8_t *rating; /* of a failure: enum reordering_rating, by place; or NULL */
+  const uint8_t *rating; /* for a failure: enum reordering_rating, by place; or NULL */
   bool rests_on_guess;   /* it has an error only in a later reading */
   const struct child *child;
 };
@@ -29,7 +29,7 @@ static inline bool fences_has_failed(const struct fence_trial *t) {
 enum fence_need {
   FENCE_ABSENT,
   FENCE_NEEDED,    /* there is a counterexample without it */
-  FENCE_FOR_GUESS, /* there is one only in a later reading */
+  FENCE_FOR_GUESS, /* without it, only a later reading has a counterexample */
   FENCE_FOR_PROOF, /* without it, the check passes only up to a bound */
   FENCE_UNDECIDED, /* without it, the check ends at a limit */
   FENCE_UNNEEDED   /* it is in the text, and the proof holds without all of these */

@@ -41,8 +41,8 @@ struct backward_info {
 };
 
 struct symmetry_info {
-  struct loaded copy;           /* of the model, with the reductions of the plan */
-  const struct ts_shape *shape; /* of the copy; NULL if the model is not compiled */
+  struct loaded copy;           /* the model with the reductions of the plan */
+  const struct ts_shape *shape; /* the shape of `copy`; NULL if the model is not compiled */
 };
 
 struct facts {

@@ -180,7 +180,7 @@ static void compare(struct campaign *c, struct mutant *m, const struct baseline_
 
 /* What a mutant and an entry must share beside their scope, kind and code. */
 struct closeness {
-  uint32_t context; /* these bits of it */
+  uint32_t context; /* the bits of the context that must agree */
   bool file, result;
   bool is_last; /* until then, a skipped mutant leaves a doubtful entry to the others */
 };

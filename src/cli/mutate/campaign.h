@@ -19,7 +19,7 @@ struct parsed_model {
   struct options options;
   struct loaded loaded; /* not compiled */
   struct mutations mutations;
-  uint32_t next; /* of those, for mutants_list() */
+  uint32_t next; /* the next of `mutations`, for mutants_list() */
   struct symbols symbols;
   struct weak_marks marks;      /* after suite_verify(); empty if nothing is marked */
   struct parsed_model *earlier; /* in the list of all, also those without a check */
@@ -28,14 +28,14 @@ struct parsed_model {
 enum { SUITE_TRAILS = 16 }; /* the counterexamples of a check that are kept for replay */
 
 struct suite_check {
-  struct options options;   /* those of `cairn check` */
-  struct options detecting; /* likewise for detectors: faults only, but in all states */
+  struct options options;   /* the options for `cairn check` */
+  struct options detecting; /* the options for detectors: faults only, but in all states */
   struct parsed_model *parsed;
   const char *line;      /* "FILE:LINE" of its test line, or NULL */
   const char *words;     /* the options on that line, and the values of the command's --vary */
   bool is_for_deadlocks; /* it follows a check of formulas, which ignores them */
   struct child model;    /* its run on the model itself */
-  char *trail[SUITE_TRAILS]; /* from malloc(), as in files, the latest first */
+  char *trail[SUITE_TRAILS]; /* trail files' texts, from malloc(), the latest first */
   uint32_t n_trails;
 };
 
@@ -62,30 +62,30 @@ enum mutant_result {
 
 /* One search that a mutant needs: a check of the suite on the mutant, or on its detector. */
 struct mutant_stage {
-  double seconds; /* that it was last given */
+  double seconds; /* the time that it was last given */
   bool is_done;
 };
 
 struct mutant {
   const struct mutation *change;
-  const struct parsed_model *parsed; /* that lists `change` */
-  const struct mutation **in_check;  /* the same for each check; NULL where it is not listed */
+  const struct parsed_model *parsed; /* the model that lists `change` */
+  const struct mutation **in_check;  /* by check: the mutation; NULL where it is not listed */
   uint32_t number;                   /* from 1 */
   enum mutant_result result;
-  enum mutation_impact impact; /* if it was verified */
-  struct mutant_stage *stage;  /* those of the checks, then those of the detectors */
+  enum mutation_impact impact; /* valid if the mutant was verified */
+  struct mutant_stage *stage;  /* the checks' stages, then the detectors' */
   bool is_accepted;            /* by a comment */
   bool may_be_known;           /* the baseline has a finding with this text */
-  bool is_known_undecided;     /* and says that this very one was undecided */
+  bool is_known_undecided;     /* the baseline says that this very mutant was undecided */
   bool was_noticed;            /* according to the baseline */
   bool is_replayed;            /* an earlier counterexample has noticed it */
-  bool is_verified;            /* so further stages are those of its detector */
+  bool is_verified;            /* it has passed the checks; further stages are its detector's */
   bool is_same;                /* its detector is verified too */
   bool lacks_time;             /* it awaits a first round, or a longer one */
   bool lacks_memory;           /* it awaits a round with all the memory */
-  const char *property;        /* that has noticed it, or NULL */
+  const char *property;        /* the property that has noticed it, or NULL */
   const char *reason;          /* why its last check was inconclusive, or NULL */
-  const char *report;          /* of its check, with --mutant; or NULL */
+  const char *report;          /* its check's report, with --mutant; or NULL */
 };
 
 struct baseline {
@@ -114,7 +114,7 @@ struct campaign {
   struct parsed_model *parsed; /* the latest */
   struct check_suite suite;
   bool is_read;                 /* the suite, so that the model's files are known */
-  enum outcome_verdict verdict; /* of the model */
+  enum outcome_verdict verdict; /* the verdict on the model itself */
   struct mutant *mutant;
   uint32_t n;
   struct baseline baseline;

@@ -77,7 +77,7 @@ struct reader {
   struct campaign *c;
   const struct source *source;
   struct diag *diag;
-  unsigned kinds;  /* that the next code accepts */
+  unsigned kinds;  /* the kinds of mutant that are accepted in the next code */
   struct span off; /* from "off" to the end of the file; or no source */
 };
 

@@ -14,9 +14,9 @@ struct baseline_entry {
   const char *file, *scope, *text;
   uint32_t context;
   const char *code; /* entry_code() of the text */
-  bool is_cut;      /* that is only its beginning */
+  bool is_cut;      /* `code` is only the beginning */
   bool is_paired;   /* an entry of the file with that of a mutant */
-  bool has_moved;   /* that mutant is in a file of another name */
+  bool has_moved;   /* the paired mutant is in a file of another name */
 };
 
 struct baseline_entry entry_of(const struct campaign *, const struct mutant *);

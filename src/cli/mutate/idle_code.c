@@ -17,7 +17,7 @@ struct token {
   const char *scope;
   uint32_t line;
   uint32_t inside; /* the index of the open parenthesis around it, or 0 */
-  uint32_t close;  /* of a parenthesis: the index of its partner, or 0 */
+  uint32_t close;  /* for a parenthesis: the index of its partner, or 0 */
   unsigned marks;
   bool is_filler; /* entry_code() omits it */
 };

@@ -19,7 +19,7 @@
 #include <string.h>
 
 enum {
-  GROWTH = 4, /* of the time: from the model's to the first round's, and to each next one's */
+  GROWTH = 4, /* multiplies the time: from the model to the first round, and for each next */
   MIN_SECONDS = 1, /* for a mutant in the first round */
   /* Without --time, all later rounds get this much more than the first took. */
   RETRY_SECONDS = 20,
@@ -40,8 +40,8 @@ struct rounds {
   struct mutant_check *check;
   struct child **awaited;         /* room for `cores` */
   uint32_t cores, width, running; /* `width` checks may run at once */
-  uint64_t memory;                /* for all of them */
-  double factor;                  /* of each check's seconds in the first round */
+  uint64_t memory;                /* shared by all running checks */
+  double factor; /* multiplies the seconds that each check has in the first round */
   bool is_for_memory;
   double spent, allowed; /* sums of the seconds of all checks */
   bool has_failed;

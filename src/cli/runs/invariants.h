@@ -5,7 +5,7 @@
 #include "driver/load/loader.h"
 
 struct invariants {
-  const char *const *text; /* of --invariant; the caller sets them before the model is parsed */
+  const char *const *text; /* from --invariant; the caller sets them before parsing */
   uint32_t n_texts;
   struct {
     uint32_t *at; /* indices into the shape's claims */

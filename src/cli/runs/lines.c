@@ -8,8 +8,8 @@
 enum {
   CACHE_ENTRIES = 4096,
   CACHED_ARGUMENTS = 8,
-  KEPT_BYTES = 1 << 20, /* of unfinished lines, while one run is followed */
-  ENTRY_BYTES = 64,     /* that a set needs beside each text */
+  KEPT_BYTES = 1 << 20, /* memory for unfinished lines, while one run is followed */
+  ENTRY_BYTES = 64,     /* what a set needs beside each text */
   /* An unfinished line may exceed the longest expected one by this many bytes. A model that
    * prints forever without a newline thus has finitely many states. */
   SPARE_BYTES = 4096

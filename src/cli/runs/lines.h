@@ -12,7 +12,7 @@ struct line_set { /* distinct texts, numbered from 0 */
   const char **at;
   uint32_t n, capacity;
   struct hash_table table;
-  uint64_t bytes; /* of memory, roughly */
+  uint64_t bytes; /* its memory, roughly */
 };
 
 /* The number of a text. If it is new, the first returns TS_NONE, and the second copies it. */
@@ -21,7 +21,7 @@ uint32_t line_set_add(struct line_set *, struct arena *, const char *);
 
 /* The state of the monitor. */
 struct line_position {
-  int32_t count;   /* of accepted lines; only the reader changes it */
+  int32_t count;   /* accepted lines; only the reader changes it */
   int32_t partial; /* the unfinished line and the reader's memory, as an index into
                       lines.partial; 0 if both are empty */
 };

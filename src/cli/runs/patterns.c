@@ -39,9 +39,9 @@ struct pattern {
   pcre2_match_context *limits;
   uint32_t n_groups;
   struct pattern_match
-      *group;        /* of the latest match, after the whole one; PCRE2_UNSET if unused */
+      *group; /* the latest match's groups, after the whole match; PCRE2_UNSET if unused */
   bool *is_optional; /* by group, for pattern_extract() */
-  struct text rest;  /* for pattern_remove() */
+  struct text rest;  /* the result of pattern_remove() */
   /* Set by a match from the start of a line, so that later ones need not read all of it. */
   size_t length;
   bool is_utf8;

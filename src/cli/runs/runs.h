@@ -15,7 +15,7 @@
 
 /* A sequence of events from the initial state. */
 struct event_list {
-  const struct ts *ts;   /* that has these events */
+  const struct ts *ts;   /* the system that has these events */
   struct ts_paths paths; /* as in a trail file */
   struct ts_event *at;
   uint32_t n, capacity;
@@ -26,9 +26,9 @@ struct runs_view {
   const struct ts *ts;
   uint8_t *state;
   uint32_t length;
-  struct list events;   /* after runs_list() */
-  bool is_cut;          /* that list lacks some */
-  struct inside inside; /* after runs_output() */
+  struct list events;   /* filled by runs_list() */
+  bool is_cut;          /* `events` is incomplete */
+  struct inside inside; /* filled by runs_output() */
   bool has_fault;       /* after runs_fire_all(): some event has one */
   uint8_t *endless;     /* as in a batch */
 };
@@ -40,8 +40,8 @@ struct runs {
   struct lines lines;
   struct invariants invariants;
   const struct ts *model;   /* without reductions and monitor */
-  struct runs_view plain;   /* of that, or of the system of a translated run */
-  struct runs_view reduced; /* of the searched model, once there was a search */
+  struct runs_view plain;   /* a view of `model`, or of the system of a translated run */
+  struct runs_view reduced; /* a view of the searched model, once there was a search */
   const char *limit;        /* why the latest search was cut short, or NULL */
   bool lacks_slots;         /* an event needed more process slots */
   bool has_met_fault;       /* a search has had an event without a successor */
@@ -51,7 +51,7 @@ struct runs {
   struct exploration exploration;
 
   /* Private: */
-  struct variants variants; /* in which runs are shown */
+  struct variants variants; /* the variants in which runs are shown */
   struct variant *unreduced;
   struct replay replay;
 };

@@ -15,7 +15,7 @@ struct sim_events {
   struct expand expand;           /* the events of the state that was listed last */
   bool are_drawn;                 /* each takes a random path through its atomic sequence */
   const struct ts_channel *input; /* STDIN, or NULL */
-  struct ts *drawn;               /* or NULL, if the language has no atomic sequences */
+  struct ts *drawn;               /* NULL if the language has no atomic sequences */
   /* Private: */
   struct {
     struct sim_reader *at;
@@ -26,9 +26,9 @@ struct sim_events {
 };
 
 struct sim_events_config {
-  const struct ts *model; /* that of the loaded model, or a decorator of it */
+  const struct ts *model; /* the loaded model, or a decorator of it */
   uint64_t seed;
-  uint32_t max_choice; /* of the events that the caller fires by itself */
+  uint32_t max_choice; /* the highest choice of the events that the caller fires by itself */
   bool has_claim;
 };
 

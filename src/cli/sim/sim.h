@@ -29,14 +29,14 @@ struct display;
 
 struct sim {
   const struct options *o;
-  bool (*show)(const struct display *); /* of command_sim_with(), or NULL */
+  bool (*show)(const struct display *); /* passed to command_sim_with(), or NULL */
   void *context;
   struct loaded loaded;
   const struct ts *ts; /* the model, or its product with a claim */
   struct ts *product;  /* the latter, or NULL */
   struct steps steps;
   struct sim_events events;
-  struct open_trail trail;    /* of --from; zero without that option */
+  struct open_trail trail;    /* the trail of --from; zero without that option */
   struct search_trail prefix; /* the part of it with which the run begins */
   bool is_interactive;
   bool shows_steps; /* steps are printed on standard output */

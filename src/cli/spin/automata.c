@@ -16,7 +16,7 @@
 
 struct transition {
   uint32_t from, to;
-  unsigned labels; /* of its source state: enum ir_location_flag */
+  unsigned labels; /* enum ir_location_flag of its source state */
   char sequence;   /* 'A' inside atomic, 'D' inside d_step, or '-' */
   bool is_global;
   struct ts_position position;

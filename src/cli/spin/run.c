@@ -31,7 +31,7 @@ struct run {
   struct steps steps;                /* `previous` is the current state */
   uint64_t step, max_steps, skipped; /* statements so far, and the values of -u and -j */
   uint32_t created, columns;         /* processes created, and those in the heading of -c */
-  const struct ts_action *action;    /* whose messages and output are being shown */
+  const struct ts_action *action;    /* the action whose messages and output are being shown */
   bool is_read;                      /* steps.inside holds the event that is shown next */
   bool is_pan;                       /* the format is that of pan -r */
   bool stops_inside;                 /* the last event is shown only up to its failure */

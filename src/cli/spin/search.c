@@ -24,7 +24,7 @@
 #include <unistd.h>
 
 enum {
-  PAN_DEPTH = 10000, /* without -m */
+  PAN_DEPTH = 10000, /* the depth limit without -m */
   /* The states that a search may store once it is deeper than -m. A small depth is meant as a
    * bound, and gets fewer. */
   MIN_ALLOWANCE = 1000000,
@@ -36,7 +36,7 @@ enum {
   /* Without -m, a script may count on pan's own bound to end an endless model. These states
    * take a second or two. */
   DEFAULT_ALLOWANCE = 2000000,
-  SMALL_MEGABYTES = 64, /* such a -DMEMLIM ends it about as soon, and is used up instead */
+  SMALL_MEGABYTES = 64, /* a -DMEMLIM up to this replaces DEFAULT_ALLOWANCE */
   /* The steps of a deep search's trails, where a file counts as STEPS_PER_FILE more. */
   TRAIL_STEPS = 10000000,
   STEPS_PER_FILE = 1000,
@@ -60,7 +60,7 @@ struct round {
   bool is_bounded;
   bool merges;        /* statements, as its only reduction */
   uint64_t allowance; /* states beyond `depth`; 0: no limit */
-  uint64_t reach;     /* the depth that it may get to with them */
+  uint64_t reach;     /* the depth that it may get to with the allowance */
   atomic_bool has_given_up;
 };
 

@@ -25,11 +25,11 @@ enum spin_setting {
   SPIN_IGNORED,
   SPIN_REFUSED,
   SPIN_WARNED,
-  SPIN_C_SET_UP, /* likewise, and a search of embedded C is then not complete */
+  SPIN_C_SET_UP, /* as SPIN_WARNED, and a search of embedded C is then not complete */
   /* Repeatable. */
   SPIN_MODEL_OPTION, /* an option of Cairn's, for every command that reads the model */
   SPIN_C_MACRO,      /* one for its embedded C, if it has any */
-  SPIN_PREPROCESSOR, /* its command line, or further arguments for it */
+  SPIN_PREPROCESSOR, /* the preprocessor's command line, or further arguments for it */
   SPIN_UNDEFINE,
   SPIN_C_UNDEFINE,
   SPIN_HIDDEN_QUEUE,

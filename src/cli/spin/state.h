@@ -11,7 +11,7 @@ void spin_print_process(const struct ts_owner *, const char *priority, struct ts
 /* Prints "  7:\tproc  1 (P:1) file:3". */
 void spin_print_mover(uint64_t step, const struct ts_owner *, struct ts_position);
 
-struct spin_values { /* which to print */
+struct spin_values { /* which values to print */
   bool globals, locals;
   bool as_pan;
   const struct ts_owner *process; /* only this process's locals; NULL: those of all */

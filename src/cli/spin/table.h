@@ -14,7 +14,7 @@ enum spin_form {
   FORM_TEXT,         /* attached text: -DN=3 */
   FORM_NEXT,         /* the next word: -N claim */
   FORM_MACRO,        /* -DNAME, with any value */
-  FORM_MACRO_TEXT,   /* likewise, and the value is kept */
+  FORM_MACRO_TEXT,   /* as FORM_MACRO, and the value is kept */
   FORM_MACRO_NUMBER  /* -DNAME=NUMBER */
 };
 

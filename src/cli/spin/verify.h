@@ -9,7 +9,7 @@
 #include <pthread.h>
 
 struct spin_search { /* what the search checks */
-  const char *claim; /* or NULL */
+  const char *claim; /* may be NULL */
   bool acceptance, progress;
   bool ignores_cycles; /* the claim may have some, which are no errors */
   bool skips_ends;     /* -a disables the check for invalid end states */
@@ -23,13 +23,13 @@ struct spin_search { /* what the search checks */
 
 struct spin_line { /* one of the two is NULL */
   const char *text;
-  const char *path; /* of a trail that was written */
+  const char *path; /* a trail that was written */
 };
 
 struct spin_log {
   struct spin *s;
   pthread_mutex_t lock;
-  uint64_t number; /* of the last error */
+  uint64_t number; /* the number of the last error */
   struct {
     struct spin_line *at;
     uint32_t n, capacity;
@@ -55,10 +55,10 @@ void spin_log_end_aside(struct spin_log *, struct spin_log *aside, bool restores
 
 struct spin_result {
   struct driver *driver;         /* NULL after a message */
-  char *messages;                /* of the driver; from malloc(), or NULL */
-  uint64_t table_bytes;          /* of a bit table; 0: another store was used */
+  char *messages;                /* the driver's messages, from malloc(); or NULL */
+  uint64_t table_bytes;          /* the size of the bit table; 0: another store was used */
   bool is_too_deep;              /* states beyond the depth of -m were left out */
-  enum search_limit first_limit; /* if so, what ended the search without that bound */
+  enum search_limit first_limit; /* with is_too_deep: what ended the unbounded search */
 };
 
 /* Runs the searches that the flags ask for, and returns the one to report. */

@@ -23,7 +23,7 @@ struct printer {
   struct search_options search;
   struct search_result result;
   struct why why;
-  const struct filter *filter; /* or NULL */
+  const struct filter *filter; /* may be NULL */
 };
 
 /* Of a run without an error. */

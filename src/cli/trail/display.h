@@ -16,9 +16,9 @@ struct display {
   const char *trail; /* the file's path */
   enum search_fairness fairness;
   void *context;       /* as passed to command_trail_with() */
-  const char *ending;  /* of a simulation, in words; else NULL */
+  const char *ending;  /* how a simulation has ended, in words; else NULL */
   bool has_error;      /* the simulation has met one */
-  const char *purpose; /* of the trail, or NULL */
+  const char *purpose; /* what the trail is for, or NULL */
   struct remarks remarks;
 };
 

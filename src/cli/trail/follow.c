@@ -56,13 +56,13 @@ struct follower {
   struct {
     uint64_t *at;
     uint32_t n, capacity;
-  } keys; /* of the nodes so far */
+  } keys; /* one for each node so far */
   struct hash_table seen;
   struct inside inside;
   uint8_t *row;
   int64_t work;
   const struct node *furthest;
-  uint32_t instead, fault; /* at that node */
+  uint32_t instead, fault; /* what happened instead at `furthest`: an action, a fault */
 };
 
 /* ---- names ---- */

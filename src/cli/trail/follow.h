@@ -7,7 +7,7 @@
 struct follow_request {
   const struct ts *ts; /* the model, or its product with the trail's claim */
   const struct trailfile *file;
-  uint32_t claim_edges; /* by which the recorded choices exceed those of `ts`; at least 1 */
+  uint32_t claim_edges; /* recorded choices are this multiple of those of `ts`; at least 1 */
   /* Judges a run that has all the statements, and whose last event has this edge. NULL accepts
    * any. The run is valid only during the call, unless it is accepted. */
   bool (*accepts)(void *context, const struct search_trail *, const struct ts_edge *last);
@@ -20,7 +20,7 @@ struct follow_result {
   bool is_accepted;
   bool is_cut;        /* there were too many runs to try them all */
   const char *wanted; /* the name of the statement that could not follow; NULL: none is left */
-  uint32_t action;    /* that has this name, or has replaced it; or TS_NONE */
+  uint32_t action;    /* the action named `wanted`, or its replacement; or TS_NONE */
   /* If that statement can be executed, what then goes wrong in its step; or TS_NONE. */
   uint32_t instead, fault;
 };

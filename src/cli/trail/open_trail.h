@@ -14,13 +14,13 @@ struct open_trail {
   /* The system whose events the run names: `product`, `guided` or loaded->ts, whichever is the
    * first that exists. ts_product_system() gives the model's part of a product state. */
   const struct ts *ts;
-  struct ts *product; /* of the model and the trail's claim, or NULL */
+  struct ts *product; /* the model with the trail's claim, or NULL */
   struct ts *guided;  /* the model, if the trail names events by their steps; or NULL */
   bool is_edited;     /* the model is not the one for which the trail was written */
   /* Private: */
   bool shows_part;         /* see open_trail_or_show() */
   struct claim claim;      /* the claim that the trail names */
-  uint32_t n_claims_tried; /* of that name */
+  uint32_t n_claims_tried; /* claims with the name that the trail gives */
   struct options merged; /* the user's options, plus those from the file that were not given */
   uint8_t *state;        /* the last one of the replay */
   uint32_t length;

@@ -12,7 +12,7 @@
 struct undo_creation {
   const struct undo_creation *outer;
   void (*then)(struct walk *);
-  const struct small_steps *steps; /* of the creator */
+  const struct small_steps *steps; /* the creator's steps */
   struct temporary *temporary;
   uint32_t k, instance;
 };

@@ -46,7 +46,7 @@ uint32_t undo_event(const struct undo *, const struct ts *, const uint8_t *state
 enum undo_class {
   UNDO_EXACT,      /* no overwritten value has to be enumerated */
   UNDO_ENUMERATES, /* at most `n_candidates` states are tried */
-  UNDO_LIMITED,    /* likewise, but a limit may be exceeded; then the result is unknown */
+  UNDO_LIMITED,    /* it enumerates, but a limit may be exceeded; the result is then unknown */
   UNDO_IMPOSSIBLE  /* the action cannot be undone */
 };
 struct undo_cost {

@@ -24,7 +24,7 @@ struct machine {
   uint32_t step;
   const struct ir_action *action;
   const struct ir_effect *effect;   /* the latest of this action, or NULL after a message */
-  const struct ts_channel *channel; /* of the latest message, or NULL if that is unknown */
+  const struct ts_channel *channel; /* the latest message's channel; NULL: unknown */
   struct step_offer offer;
   bool has_stopped;
   bool is_obscure; /* the targets of this action are guesses */

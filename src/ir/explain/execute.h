@@ -23,9 +23,9 @@ struct execute_request {
   const struct ts_explain *explain;
   const uint8_t *before;
   const struct ts_event_prefix *steps; /* NULL: the initialisers of the initial processes */
-  const struct ts_observer *observer;  /* or NULL */
-  execute_check *check;                /* or NULL */
-  void *context;                       /* of `check` */
+  const struct ts_observer *observer;  /* may be NULL */
+  execute_check *check;                /* may be NULL */
+  void *context;                       /* passed to `check` */
 };
 
 /* Executes the steps, up to the first model error. */

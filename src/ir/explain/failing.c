@@ -13,8 +13,8 @@ struct replay {
   struct evaluation e;
   struct ts_position fault;
   const char *why;
-  struct ts_reads reads;            /* of the latest statement or effect */
-  const struct ir_process *process; /* of the latest statement */
+  struct ts_reads reads;            /* what the latest statement or effect has read */
+  const struct ir_process *process; /* the process of the latest statement */
 };
 
 /* True if the span begins at the position of the fault, or if that position is unknown. */

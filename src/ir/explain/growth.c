@@ -34,10 +34,10 @@ struct flows {
   /* The growing variables that some statement computes from themselves, and those to which one
    * assigns a constant or a value from elsewhere. */
   uint64_t incremented, overwritten;
-  uint64_t fed; /* those that get a growing value from elsewhere */
+  uint64_t fed; /* growing variables that get a growing value from elsewhere */
   bool has_changed;
   /* In the second pass: */
-  struct edge_index *graph; /* of the current template; NULL in the first */
+  struct edge_index *graph; /* the current template's graph; NULL in the first pass */
   uint32_t stamp, work;
 };
 
@@ -89,8 +89,8 @@ struct step {
   const struct ir_expr *variable;
   const struct origins *entry;
   unsigned behind; /* IR_LESS or IR_GREATER: how it compares with a limit that lies ahead */
-  bool is_of_for;  /* such a loop starts afresh, however far the last one has gone */
-  struct origins limits; /* of the tests that it has met */
+  bool is_of_for;  /* a `for` loop, which starts afresh however far the last one has gone */
+  struct origins limits; /* the limits in the tests that it has met */
 };
 
 static void unite(struct origins *to, struct origins from, bool is_computed) {

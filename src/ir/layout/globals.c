@@ -10,7 +10,7 @@
 
 #include "ir/embedded.h"
 
-struct writers { /* of one global */
+struct writers { /* the processes that write one global */
   struct ir_variable *variable;
   const struct ir_process *only;
   bool several, varies; /* written by several templates; with different values */
@@ -22,7 +22,7 @@ struct writers { /* of one global */
 
 struct scan {
   const struct ir_model *model;
-  const struct ir_process *creator; /* or NULL */
+  const struct ir_process *creator; /* may be NULL */
   struct writers *writer;           /* by global */
 };
 

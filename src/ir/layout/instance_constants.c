@@ -20,7 +20,7 @@ struct instance_constants {
 /* The context of leaf(): the evaluating instance. */
 struct scope {
   const struct ir_process *process;
-  const struct ir_value *value; /* of its variables */
+  const struct ir_value *value; /* by variable of `process` */
   uint32_t number;
 };
 

@@ -15,10 +15,10 @@
 
 struct declaration {
   const char *name;
-  int length; /* of the declared name, which begins `name` */
+  int length; /* the declared name is this prefix of `name` */
   const struct ir_process *owner;
   struct span span;
-  uint64_t bytes; /* in one process */
+  uint64_t bytes; /* its size in one process */
   uint32_t copies;
 };
 

@@ -28,7 +28,7 @@ struct node { /* an abstract state: location, `run`s so far, tracked values */
   uint32_t location, runs;
   bool interleaved; /* other processes may have moved since the first `run` */
   uint32_t done;    /* 1 + `interleaved` at its last expansion, or 0 */
-  uint32_t parent;  /* its parent; the root is its own */
+  uint32_t parent;  /* the root is its own parent */
   struct ir_value *value;
 };
 
@@ -48,7 +48,7 @@ struct walk {
     struct node *at;
     uint32_t n, capacity;
   } nodes;
-  struct hash_table table; /* of the nodes */
+  struct hash_table table; /* finds nodes by their contents */
 };
 
 /* ---- what is tracked ---- */

@@ -10,7 +10,7 @@
 
 #include "base/adjacency.h"
 
-struct receivers { /* of one channel, by process, then in the order of the text */
+struct receivers { /* the receivers of one channel, by process, then in the order of the text */
   struct ir_move *at;
   uint32_t n, capacity;
 };

@@ -35,7 +35,7 @@ struct visited_step {
   const struct ir_process *process;
   const struct ir_edge *edge;
   bool is_inner;     /* inside a d_step */
-  bool closes_cycle; /* of unstored states */
+  bool closes_cycle; /* it closes a cycle of unstored states */
   bool has_siblings; /* other edges leave its location */
 };
 

@@ -6,7 +6,7 @@
 #include "ir/ir.h"
 
 struct priorities {
-  struct ir_range all; /* of any live process */
+  struct ir_range all; /* the priorities that any live process can have */
   struct ir_range *of; /* by template; low exceeds high if it has no instances */
 };
 

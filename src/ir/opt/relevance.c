@@ -23,16 +23,16 @@
 
 struct flow {
   struct flow *next;
-  uint32_t elements;                /* those that it may write */
-  const struct ir_process *process; /* that executes it */
-  const struct ir_expr *target;     /* or NULL */
+  uint32_t elements;                /* the elements that it may write */
+  const struct ir_process *process; /* the process that executes it */
+  const struct ir_expr *target;     /* may be NULL */
   const struct ir_expr *value;      /* what it reads: an expression, */
-  struct node *source;              /* or else a node */
+  struct node *source;              /* what it reads if `value` is NULL */
 };
 
 struct node {
   uint32_t relevant;  /* elements */
-  struct flow *flows; /* those whose inputs are not marked yet */
+  struct flow *flows; /* the flows whose inputs are not marked yet */
   bool is_queued;
   struct node *next_queued;
 };
@@ -46,8 +46,8 @@ struct relevance {
   uint32_t *parent;      /* by channel: the union-find forest of the groups */
   const struct ir_channel ***channel; /* by template and edge: see relevance_channel() */
   struct node *queue;
-  const struct ir_process *process; /* that evaluates the current expression, or NULL */
-  const struct ir_expr *target;     /* to which the current expression is assigned, or NULL */
+  const struct ir_process *process; /* evaluates the current expression; or NULL */
+  const struct ir_expr *target;     /* is assigned the current expression; or NULL */
 };
 
 /* ---- nodes ---- */

@@ -12,7 +12,7 @@
 
 enum {
   MIN_TERMS = 6,        /* fewer have few combinations */
-  MAX_TERMS = 256,      /* of one call; they are kept on the stack */
+  MAX_TERMS = 256,      /* per call; they are kept on the stack */
   MAX_WEIGHT = INT8_MAX /* the cost of a total grows with the partial sums that it can have */
 };
 
@@ -20,7 +20,7 @@ struct probe {
   struct stepper_path path;
   uint32_t cell;
   bool reads_others;
-  int32_t value, high; /* of the cell; the largest one that gives the same answers */
+  int32_t value, high; /* the cell's value; the largest one that gives the same answers */
 };
 
 static bool is_at_least(struct stepper_path *path, uint32_t cell, int64_t bound) {

@@ -32,7 +32,7 @@ struct step_edge {
   uint32_t statement;
   int32_t channel;      /* the number of its operation's channel if that is constant, else 0 */
   bool is_passive;      /* it may be the receive of a rendezvous */
-  bool is_only_passive; /* it can be nothing else */
+  bool is_only_passive; /* it can only be such a receive */
 };
 
 enum step_location_flag { STEP_HAS_ELSE = 1, STEP_HAS_ESCAPES = 2, STEP_IS_DETERMINISTIC = 4 };
@@ -44,7 +44,7 @@ struct step_template {
   const uint32_t *passive;      /* the edges with is_passive */
   const struct step_channel *channel;
   uint32_t n_passive, n_channels;
-  struct ir_range priority; /* of its live instances */
+  struct ir_range priority; /* the priorities that its live instances can have */
 };
 
 /* A DVE process, or a template in a process slot. */
@@ -92,16 +92,16 @@ struct step_watcher {
 struct step_log {
   const struct ir_faults *faults;
   uint32_t broken;     /* the first fault with a successor, or TS_NONE */
-  uint64_t *truncated; /* this and the next: as in struct ts_batch */
+  uint64_t *truncated; /* this and the next member: as in struct ts_batch */
   struct ts_trace *trace;
 };
 
 struct interpreter {
   const struct step_model *m;
   struct stepper_path *path;
-  const struct step_watcher *watcher; /* or NULL */
+  const struct step_watcher *watcher; /* may be NULL */
   const struct step_process *self;    /* NULL in a property */
-  struct step_log *log;               /* or NULL */
+  struct step_log *log;               /* may be NULL */
   uint32_t fault; /* with a log: the number of the fault, if it has failed */
   bool is_discarding;
   bool has_failed;
@@ -111,7 +111,7 @@ struct interpreter {
   bool has_hidden_data; /* hidden variables may not be 0 */
   bool is_summing;      /* within step_long_sum(), whose stack is too large to nest */
   bool is_probing;      /* it only tests whether processes can move */
-  uint64_t probed[4];   /* these processes, by number */
+  uint64_t probed[4];   /* by process number: the processes under that test */
   /* While a rendezvous is offered, its sender counts as being at its target. */
   const struct step_process *sender;
   uint32_t sender_at;
@@ -233,7 +233,7 @@ void step_observe(struct interpreter *, bool is_send, int32_t channel, const int
 
 /* options.c: which edges of a process with instances are executable */
 
-struct step_offer { /* of a rendezvous */
+struct step_offer { /* the offer of a rendezvous */
   int32_t channel;
   uint32_t n_fields;
   int32_t value[STEP_MAX_VALUES];

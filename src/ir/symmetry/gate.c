@@ -127,7 +127,7 @@ bool network_cover(struct network *n, bool skips_setup) {
 
 /* ---- removals ---- */
 
-enum { MAX_ATOMS = 10 /* of a claim whose letters are enumerated */ };
+enum { MAX_ATOMS = 10 /* the most atoms of a claim whose letters are enumerated */ };
 
 struct removals {
   uint32_t first, end;                  /* the processes that can be removed */

@@ -20,7 +20,7 @@ struct vertex {
 };
 
 struct coloured_graph {
-  struct terms *terms; /* for the arena and the limit on work */
+  struct terms *terms; /* supplies the arena and the limit on work */
   struct {
     struct vertex *at;
     uint32_t n, capacity;

@@ -18,7 +18,7 @@
 #include <string.h>
 
 enum {
-  MAX_SPAN = 1 << 12, /* of the values that a renaming changes in one cell */
+  MAX_SPAN = 1 << 12, /* bounds the range of the values that a renaming changes in one cell */
   MAX_RING_TRIES = 6
 };
 

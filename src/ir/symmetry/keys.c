@@ -11,14 +11,14 @@
 
 enum {
   MAX_WINDOW = 1024, /* values of one feature */
-  MAX_TERMS = 256    /* those of them whose terms are tabulated */
+  MAX_TERMS = 256    /* values of one feature whose terms are tabulated */
 };
 
 struct keys {
   struct group *group;
   struct network *network;
   struct ts_group *out;
-  struct arena *arena; /* of the model */
+  struct arena *arena; /* the model's arena */
   uint32_t *fact;      /* by vertex: its index among those that move, or TS_NONE */
   uint32_t *parent;    /* union-find over fact * n_members + member */
   struct {

@@ -11,7 +11,7 @@ struct machine {
   struct network *network;
   struct terms *terms;
   const struct actor *self;     /* NULL for a property */
-  const struct ir_value *known; /* of self's tracked cells, when the step began; or NULL */
+  const struct ir_value *known; /* self's tracked cells when the step began; or NULL */
   uint32_t *value;              /* by cell: what was written to it, or TERM_NONE */
   struct bindings log;          /* each write, with what `value` held before it */
   struct faults faults;

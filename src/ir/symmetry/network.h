@@ -34,7 +34,7 @@ enum { PHASE_GUARD, PHASE_MESSAGE, PHASE_EFFECT, PHASES };
 enum step_flag {
   STEP_CONTINUES = 1, /* the process keeps control */
   STEP_ELSE = 2,
-  STEP_ESCAPE = 4,      /* of `unless` */
+  STEP_ESCAPE = 4,      /* it begins the escape of an `unless` */
   STEP_SAME_ESCAPE = 8, /* it has the escape number of the edge before it */
   STEP_SENDS = 16,
   STEP_RECEIVES = 32,
@@ -65,12 +65,12 @@ struct step {
   unsigned flags; /* enum step_flag */
   uint32_t guard;
   struct faults faults[PHASES];
-  uint32_t channel, selector; /* its index, or TS_NONE; the term for its number */
+  uint32_t channel, selector; /* the channel's index, or TS_NONE; the term for its number */
   uint32_t match;             /* the condition of a receive on the message */
   /* By field: the value sent, or the one that a receive demands; TERM_NONE if there is none. */
   uint32_t *field;
   uint32_t n_fields;
-  uint64_t used_fields; /* of a receive: those that it compares or stores; bit i % 64 */
+  uint64_t used_fields; /* the fields that a receive compares or stores; bit i % 64 */
   /* The cells that it changes, all at once. A write to the count of a channel is the number of
    * messages that later edges append, 0 or 1, and those to its fields are that message. */
   struct bindings writes;
@@ -99,7 +99,7 @@ struct actor {
   const uint32_t *first_edge;            /* by location */
   uint32_t shift;                        /* in slots, from the first instance of its proctype */
   uint32_t location;                     /* the cell that holds it */
-  uint32_t first_channel;                /* of those that it owns */
+  uint32_t first_channel;                /* the first channel that it owns */
   struct {
     uint32_t *at;
     uint32_t n, capacity;
@@ -114,7 +114,7 @@ struct actor {
 
 struct channel {
   const struct ir_channel *declared;
-  uint32_t shift;       /* as in its owner */
+  uint32_t shift;       /* the `shift` of its owner */
   uint32_t count;       /* the cell of the number of messages, or TS_NONE for a rendezvous */
   uint32_t first_field; /* the cells that stand for the fields of any one message */
 };
@@ -129,7 +129,7 @@ struct network {
   struct terms terms;
   int64_t loop_work; /* a reserve, from which long steps add to the work that is left */
   uint32_t n_cells, n_actors, n_channels;
-  uint32_t max_values; /* that a cell's list may have */
+  uint32_t max_values; /* the most values that a cell's list may have */
   struct actor *actor; /* by process number */
   struct channel *channel;
   struct instance_constants *constants; /* NULL in a model without instances */
@@ -137,7 +137,7 @@ struct network {
   /* The processes from first_removable on can be removed behind the gate. Those from `joined`
    * on are, once all of them have ended; it is TS_NONE if no test of _nr_pr needs that. */
   uint32_t first_removable, joined;
-  struct span join;        /* that test */
+  struct span join;        /* the test of _nr_pr that needs `joined` */
   bool waits_for_removals; /* a process uses `timeout`, and some process can be removed */
   struct ts_obstacle *obstacle;
 };

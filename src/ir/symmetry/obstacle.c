@@ -192,7 +192,7 @@ struct reading {
   bool reads_wide; /* a statement reads an id from a variable with too many values to list */
   enum cause cause;
   struct span span;
-  const struct ir_process *process; /* whose edge */
+  const struct ir_process *process; /* the owner of the edge */
   const struct ir_edge *edge;       /* is being read */
 };
 

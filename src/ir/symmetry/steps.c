@@ -49,7 +49,7 @@ static inline bool is_in_dstep(const struct builder *b, uint32_t location) {
   return (b->a->process->location[location].flags & IR_IN_DSTEP) != 0;
 }
 
-enum { MIN_DEPTH = 12 /* of nested branches; two more are allowed for each process */ };
+enum { MIN_DEPTH = 12 /* bounds nested branches; two more are allowed for each process */ };
 
 /* A long step also makes each state of the search costly, so its later edges earn work. */
 enum { SHORT_STEP = 64 /* edges */, EDGE_WORK = 250 };

@@ -13,7 +13,7 @@
 struct table {
   struct encoding *encoding;
   const struct network *network;
-  struct arena *arena; /* of the model */
+  struct arena *arena; /* the model's arena */
   const uint32_t *map;
   struct {
     struct ts_copy *at;

@@ -23,14 +23,14 @@ struct value_list {
 };
 
 struct cell {
-  struct value_list values; /* that it may hold between steps */
-  struct ir_range range;    /* of its type */
+  struct value_list values; /* what it may hold between steps */
+  struct ir_range range;    /* the range of its type */
   bool is_constant;         /* it has one value, and writes to it have no effect */
   bool is_hidden;           /* zero in every stored state */
   bool is_pinned;           /* no renaming may move it or change its value */
   /* The process whose constant propagation tracks it, and its index there; or TS_NONE. */
   uint32_t owner, tracked;
-  uint32_t channel; /* whose message count or field it is, or TS_NONE */
+  uint32_t channel; /* the channel whose message count or field it is, or TS_NONE */
   uint32_t locates; /* the process whose location it is, or TS_NONE */
 };
 
@@ -54,7 +54,7 @@ struct term {
   uint32_t n;
   const uint32_t *arg;
   struct ir_range range;
-  uint32_t negation; /* of a condition, once it is known */
+  uint32_t negation; /* a condition's negation, once it is known */
 };
 
 /* A cache of conjunctions and disjunctions, which unrolled loops repeat in every step. */
@@ -77,7 +77,7 @@ struct terms {
     uint32_t *at;
     uint32_t n, capacity;
   } stack;
-  int64_t work;       /* that is left */
+  int64_t work;       /* the work that is left */
   jmp_buf *exhausted; /* where to go when none is */
 };
 

@@ -34,7 +34,7 @@ struct analysis { /* the working state; each execution of an action is a round *
   uint32_t *stamp;    /* [slot]: the round for which `now` is valid */
   uint32_t round, work;
   struct values *temporary;
-  struct read_set *reads; /* of the current action */
+  struct read_set *reads; /* what the current action reads */
   uint32_t *read, *grew;  /* [set]: the last round in which it was read, and grew */
   struct result_cache *cache;
   const struct values *assumed;

@@ -21,7 +21,7 @@ struct flattener {
   uint32_t number;
   struct ir_process *process;
   struct ir_channel **channel;
-  bool check_dropped; /* in the current edge */
+  bool check_dropped; /* a check was dropped from the current edge */
 };
 
 /* The distance from the template's slot numbers to this instance's. */

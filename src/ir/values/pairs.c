@@ -191,7 +191,7 @@ struct pairs_search {
   uint64_t work;
   uint32_t round;          /* executions of actions so far */
   uint32_t *grew;          /* [table row]: the last round in which it grew */
-  struct read_rows *reads; /* of the current action */
+  struct read_rows *reads; /* what the current action reads */
 };
 
 /* The most branches of one execution, and the step number that stands for the guards. */

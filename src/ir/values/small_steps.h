@@ -37,7 +37,7 @@ struct small_step {
   const struct ir_channel *channel;
   const struct ir_operation *operation;
   const struct ir_effect *run;
-  uint32_t number; /* of the process that starts or terminates */
+  uint32_t number; /* the process that starts or terminates */
   bool is_shared;  /* the target's values must not be tracked per location */
   bool is_opaque;  /* the slots do not determine its value, or which instance starts */
 };

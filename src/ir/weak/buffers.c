@@ -21,7 +21,7 @@ struct pending {
   uint32_t total;
   struct pending_cell {
     uint32_t n;
-    struct span origin; /* of the stores; the variable's own if there may be several */
+    struct span origin; /* the stores' statement; the variable's span if there may be several */
   } * cell;
 };
 
@@ -36,13 +36,13 @@ struct buffers {
   struct weak *weak;
   struct weak_process *process;
   uint32_t bound;
-  bool is_ordered;                     /* TSO */
-  const bool *empties;                 /* by edge: it commits the whole buffer */
-  bool has_committed;                  /* the edge that is being built */
-  struct pending *at;                  /* by location */
-  struct pending now, largest;         /* within the edge that is being built; anywhere */
-  struct queues *queues;               /* by global */
-  struct ir_variable *order;           /* 1 + the cell of each store, the oldest first */
+  bool is_ordered;             /* TSO */
+  const bool *empties;         /* by edge: it commits the whole buffer */
+  bool has_committed;          /* the edge that is being built */
+  struct pending *at;          /* by location */
+  struct pending now, largest; /* in the edge that is being built; the maximum over all edges */
+  struct queues *queues;       /* by global */
+  struct ir_variable *order;   /* 1 + the cell of each store, the oldest first */
   struct ir_variable *index, *is_full; /* scratch */
   struct ir_variable *had_stores; /* scratch: earlier events left stores; only with claims */
   struct weak_watch watch;        /* without a phase unless liveness is checked */

@@ -15,7 +15,7 @@ enum { MAX_WORK = 1000 }; /* edges and nodes of one condition; a loop exceeds an
 struct ahead {
   struct weak *weak;
   const struct weak_process *process;
-  const struct ir_expr *reference; /* that is exchanged; NULL: all memory of a locked step */
+  const struct ir_expr *reference; /* what is exchanged; NULL: all memory of a locked step */
   uint32_t sequence, work;
   bool is_unknown;
 };

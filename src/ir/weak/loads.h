@@ -14,7 +14,7 @@ struct weak_load {
   struct ir_expr *value;          /* what replaces it */
   struct ir_expr *condition;      /* under which it is evaluated, as after &&; NULL: always */
   const struct ir_effect *effect; /* the original that has it; NULL: a guard or a message */
-  const struct weak_edge *edge;   /* that has it; NULL: it is plain */
+  const struct weak_edge *edge;   /* the edge that has the load; NULL: it is plain */
   bool is_locked;
   struct ir_expr *locked_if; /* the rewritten `stores_if` of a locked one, or NULL */
   bool is_inherited; /* from the guard of an earlier option, which an `else` tests too */
@@ -30,7 +30,7 @@ struct weak_reader {
   /* Returns what stands for a load from memory. NULL: loads stay as they are. */
   struct ir_expr *(*replace)(void *context, const struct weak_load *);
   void *context;
-  struct weak_loads loads; /* of the latest call below, in the order of evaluation */
+  struct weak_loads loads; /* found by the latest call below, in the order of evaluation */
 };
 
 /* Returns edge i with its guard and its channel operation rewritten. */

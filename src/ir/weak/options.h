@@ -22,11 +22,11 @@ static inline bool weak_words_have(struct weak_words words, const char *word) {
  * marks can be carried into a mutant. */
 struct weak_mark {
   uint32_t token;
-  uint32_t line; /* of the statement, or of the outermost call around it */
+  uint32_t line; /* the line of the statement, or of the outermost call around it */
   unsigned bits; /* private to places.c; 0 if no option concerns it */
 };
 
-struct weak_marks { /* of all reachable statements but jumps, by token */
+struct weak_marks { /* the marks of all reachable statements but jumps, by token */
   struct weak_mark *at;
   uint32_t n, capacity;
 };

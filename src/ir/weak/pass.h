@@ -22,20 +22,20 @@ struct weak_references {
 
 struct weak_edge {
   struct ir_edge edge;
-  bool locks_all;                   /* of its accesses to memory */
-  struct weak_references exchanged; /* these are locked in any case */
+  bool locks_all;                   /* all its accesses to memory are locked */
+  struct weak_references exchanged; /* references that are locked in any case */
   /* Under TS_RA: its loads of those, or without any all its loads, are locked only if this
    * holds (failing.c); NULL: always. */
   struct ir_expr *stores_if;
   bool looks_locked;       /* by the usual guess, whatever this reading does */
-  bool is_surely_locked;   /* its stores, in every reading */
-  bool continues_exchange; /* which has been a fence at its load, and is none here */
+  bool is_surely_locked;   /* its stores are locked in every reading */
+  bool continues_exchange; /* its exchange was a fence at the load, and is none here */
   bool is_fence, is_channel_fence;
-  bool needs_empty_buffer;          /* in place of a guard */
+  bool needs_empty_buffer;          /* it waits for an empty buffer, in place of a guard */
   const struct ir_variable *tested; /* only its stores count for that; NULL: all */
-  bool is_set_up;     /* of init, before another process can move: its stores are not delayed */
-  bool follows_store; /* its event may have delayed one */
-  uint32_t added_for; /* of an added fence: the `fence_place` of the edges before it; or 0 */
+  bool is_set_up;     /* in init, before another process can move: its stores are not delayed */
+  bool follows_store; /* its event may have delayed a store */
+  uint32_t added_for; /* for an added fence: the `fence_place` of the edges before it; or 0 */
 };
 
 struct weak_edges {
@@ -67,7 +67,7 @@ struct weak_global {
   bool is_shared;         /* several processes use it, and init counts */
   bool is_loaded;         /* by a process, and not only in its own update */
   bool shares_elements;   /* some store has another index than _pid, or none */
-  bool is_stored_by_init; /* after its set-up */
+  bool is_stored_by_init; /* init stores to it after its set-up */
   bool is_per_process;    /* every access has the index _pid, and no property sees it */
 };
 
@@ -82,9 +82,9 @@ struct weak {
   struct diag *diag;
   const struct weak_options *options;
   struct ts_weak *notes;
-  enum ts_reading reading;      /* of weak_role(): the usual one until weak_number_cells() */
+  enum ts_reading reading;      /* for weak_role(): the usual one until weak_number_cells() */
   struct weak_process *process; /* by template */
-  uint32_t n_globals;           /* of the original model */
+  uint32_t n_globals;           /* the globals of the original model */
   struct weak_global *global;   /* by ir_variable.position */
   struct {
     struct weak_cell *at;

@@ -25,7 +25,7 @@ struct site {
   /* The statements of one macro call share their position. `token` gives their order, and
    * `rank` counts them within one context. */
   uint32_t token, rank;
-  uint32_t number; /* of the place */
+  uint32_t number; /* the place's number */
 };
 
 struct sites {

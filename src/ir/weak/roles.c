@@ -26,7 +26,7 @@ struct usage {
   bool is_loaded;     /* by the program, other than in its own update */
   bool is_asserted, is_updated;
   bool may_fault;       /* it is part of an index, a divisor, a channel or a condition */
-  bool has_other_index; /* than _pid, or none, in a load or in a store of init */
+  bool has_other_index; /* a load, or a store of init, has another index than _pid, or none */
   bool is_set_by_init, is_read_by_init;
   bool is_observed; /* by an invariant or a claim */
 };
@@ -40,7 +40,7 @@ struct access {
 struct roles {
   struct weak *weak;
   struct usage *usage;   /* by ir_variable.position */
-  struct access *access; /* likewise, for the current template */
+  struct access *access; /* by ir_variable.position, for the current template */
 };
 
 /* ---- inferring ---- */

@@ -27,7 +27,7 @@ struct weak_step {
   struct weak_references exchanged;
   /* It exchanges one reference, and its other stores are results, which no thread loads. */
   bool is_exchange;
-  bool has_other_memory; /* such a result, or what it asserts or prints */
+  bool has_other_memory; /* it stores a result to memory, or asserts or prints memory */
   bool is_stated;        /* by --locked */
 };
 

@@ -38,7 +38,7 @@ struct property {
     struct copy *at;
     uint32_t n, capacity;
   } copies;
-  uint32_t n_levels; /* of all copies */
+  uint32_t n_levels; /* the sum over all copies */
   struct {
     struct claim_edge *at;
     uint32_t n, capacity;

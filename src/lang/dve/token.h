@@ -90,7 +90,7 @@ enum dve_token_kind {
 struct dve_token {
   enum dve_token_kind kind;
   uint32_t begin, end;
-  int32_t value; /* of a number */
+  int32_t value; /* a number's value */
 };
 
 struct dve_lexer {

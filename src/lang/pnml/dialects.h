@@ -27,7 +27,7 @@ enum dialect_context {
   /* the extension or root element of another file format */
   AS_FORMAT = 131072,
   IN_MODULE = 262144, /* in the <module> that holds the net */
-  IN_PORTS = 524288,  /* in its interface */
+  IN_PORTS = 524288,  /* in the interface of that <module> */
   IN_COUNT = 1048576  /* in a marking or inscription */
 };
 
@@ -64,7 +64,7 @@ struct dialect {
   const char *name; /* attributes begin with "@" */
   enum dialect_meaning meaning;
   unsigned inside;  /* the context of its attributes and children; 0: they are not looked up */
-  const char *what; /* for messages */
+  const char *what; /* describes it in messages */
   /* Values without effect, each enclosed in "|". In a label that is read, these may differ from
    * the value of another spelling. */
   const char *harmless;

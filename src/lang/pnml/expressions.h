@@ -13,7 +13,7 @@ struct net_scope {
   struct arena *arena;
   const struct net *net; /* trimmed */
   struct diag *diag;
-  const struct source *source; /* of the expression being parsed */
+  const struct source *source; /* the text of the expression being parsed */
   struct names place, dropped, place_group, transition, transition_group;
 };
 

@@ -61,7 +61,7 @@ struct arc_builder {
     struct link *at;
     /* cppcheck-suppress unusedStructMember ; ARENA_PUSH uses the capacity */
     uint32_t n, capacity;
-  } link;            /* of the current transition */
+  } link;            /* the links of the current transition */
   uint32_t *link_of; /* [place]: its index in `link`, valid if that entry names the place */
   struct rows in, out, inhibitor, reset;
 };

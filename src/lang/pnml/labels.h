@@ -14,14 +14,14 @@ struct labels {
     const char **at;
     uint32_t n, capacity;
   } colour_name;
-  const struct symmetric_sort *sort; /* of places that declare none */
+  const struct symmetric_sort *sort; /* the sort of places that declare none */
 };
 
 struct pnml_label {
   /* NULL: there is no such label, or it is empty. "": its value is in <token> elements. */
   const char *text;
-  const struct xml_node *node; /* for messages */
-  bool is_standard;            /* in a spelling that every release has read */
+  const struct xml_node *node; /* gives messages their position */
+  bool is_standard;            /* every release has read this spelling */
 };
 
 /* Gives each distinct warning once. */

@@ -21,7 +21,7 @@ struct node {
   bool is_place; /* a place, or a reference to one */
   bool is_alias; /* a resolved reference: a copy of its target */
   const struct xml_node *element;
-  uint32_t index; /* of the place or transition */
+  uint32_t index; /* the index of the place or transition */
 };
 
 struct net_reader {
@@ -38,7 +38,7 @@ struct net_reader {
   const struct xml_node *units;
   struct labels labels;
   struct net_arc *final; /* the final marking given by labels of places */
-  uint32_t n_final;      /* its number of places */
+  uint32_t n_final;      /* the places in `final` */
   struct symmetric_net *net;
 };
 

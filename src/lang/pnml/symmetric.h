@@ -27,7 +27,7 @@
 struct symmetric_sort {
   const char *id, *name;
   bool is_basic;
-  uint32_t n_values;        /* of a basic sort */
+  uint32_t n_values;        /* valid if `is_basic` */
   int64_t first;            /* the lower bound of an integer range; otherwise 0 */
   const char *const *value; /* names of values; NULL: numbers */
   uint32_t n_cells;
@@ -135,7 +135,7 @@ struct symmetric_transition {
     uint32_t n, capacity;
   } use;
   uint32_t n_cells;
-  const struct symmetric_sort *cell[SYMMETRIC_CELLS]; /* of the variables */
+  const struct symmetric_sort *cell[SYMMETRIC_CELLS]; /* the sorts of the variables */
 };
 
 struct symmetric_net {
@@ -149,7 +149,7 @@ struct symmetric_net {
     struct net_final *at;
     uint32_t n, capacity;
   } final;
-  uint32_t n_nested_units; /* this and the next as in net/net.h */
+  uint32_t n_nested_units; /* this and the next member: as in net/net.h */
   const char *unmodelled;
   struct span unmodelled_at;
   /* it uses labels that earlier releases ignored, so the model hash must differ */

@@ -37,7 +37,7 @@ struct reader {
   bool failed;
   uint32_t skipped; /* depth inside an element that is skipped; 0: not in one */
   uint32_t depth;
-  uint32_t tool_depth; /* of the open <toolspecific> of an opaque tool; 0: there is none */
+  uint32_t tool_depth; /* the depth of an opaque tool's open <toolspecific>; 0: there is none */
   uint32_t tool_end;   /* the depth from which its contents are skipped */
   struct level level[XML_MAX_DEPTH + 1];
   struct xml_node *root;

@@ -52,7 +52,7 @@ struct build {
   struct ts_code first;
   struct build_code with_first, with_cc;
   atomic_bool is_used;           /* the first code was called since the thread last looked */
-  atomic_bool is_urgent;         /* the thread is not to wait for that */
+  atomic_bool is_urgent;         /* the thread is not to wait for `is_used` */
   bool may_swap;                 /* the first code may be replaced in the background */
   struct reason note, late_note; /* texts for stats.remark: from opening, and from the thread */
   bool has_thread;

@@ -16,7 +16,7 @@
 
 enum {
   NAME_RESERVE = 32, /* bytes of a path that are kept for the name of the temporary folder */
-  MAX_DEPTH = 8      /* of the folders within it that are removed */
+  MAX_DEPTH = 8      /* bounds the nesting of the folders that are removed */
 };
 
 static bool write_all(int fd, const char *bytes, size_t n) {

@@ -17,7 +17,7 @@ static OPTIONAL uint32_t enter_dstep(struct run *run, const uint8_t *s, uint32_t
 
 //@ CYCLES
 
-struct watch { /* of one d_step */
+struct watch { /* watches one d_step */
   uint32_t tests, fuel;
 };
 

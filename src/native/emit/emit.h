@@ -49,7 +49,7 @@ enum emit_helper {
   EMIT_RUNS = 1 << 7,        /* sequences of steps through unstored states */
   EMIT_CYCLES = 1 << 8,      /* d_steps that may loop */
   EMIT_INNER = 1 << 9,       /* d_steps */
-  EMIT_HANDSHAKES = 1 << 10, /* on channels given by number */
+  EMIT_HANDSHAKES = 1 << 10, /* rendezvous on channels given by number */
   EMIT_WATCHED = 1 << 11,    /* the conditions of a receive may read the sender's location */
   EMIT_VALUES = 1 << 12,     /* messages in traces */
   EMIT_PROBES = 1 << 13,     /* tests of whether another process can move */
@@ -63,10 +63,10 @@ enum emit_helper {
   EMIT_ZEROES = 1 << 21,          /* rendezvous sends reset dead variables */
   EMIT_BEFORE = 1 << 22,          /* predecessors */
   EMIT_CONDITIONS = 1 << 23,      /* a condition may be a model error */
-  EMIT_RECEIVER_FAILED = 1 << 24, /* so may the `provided` clause of a receiver */
+  EMIT_RECEIVER_FAILED = 1 << 24, /* a receiver's `provided` clause may be a model error */
   EMIT_JOINS = 1 << 25,           /* paths through a sequence are joined where they meet */
-  EMIT_MOVERS = 1 << 26,          /* and such a path may contain a rendezvous */
-  EMIT_RELAYS = 1 << 27,          /* and its receiver may pass control on */
+  EMIT_MOVERS = 1 << 26,          /* a joined path may contain a rendezvous */
+  EMIT_RELAYS = 1 << 27,          /* the receiver of such a rendezvous may pass control on */
   EMIT_LOOPS = 1 << 28            /* functions for simple loops */
 };
 
@@ -91,7 +91,7 @@ struct emit_context {
   /* In a synchronous system, the number of the writing process, from 1. Its writes go to both
    * `own` and `row`, and are checked for conflicts. 0 in other systems. */
   uint32_t mover;
-  struct emit_registers *registers; /* or NULL */
+  struct emit_registers *registers; /* may be NULL */
   struct emit_escape { /* the code for a failed check is head, fault number, tail */
     char head[96], tail[48];
     unsigned needs;   /* enum emit_helper */
@@ -119,7 +119,7 @@ struct emit {
 
   struct text body, tables, expr, scratch;
   struct text *out; /* where lines are printed; usually &body */
-  uint32_t depth;   /* of indentation */
+  uint32_t depth;   /* the level of indentation */
   uint32_t temps;   /* temporaries used in the current event */
   uint32_t lines;   /* printed so far */
   /* enum emit_helper */
@@ -137,7 +137,7 @@ struct emit {
   /* Models with instances. Generated code addresses local variables relative to `at`. */
   bool has_frames;
   uint32_t labels;
-  const struct channel_kinds *kinds; /* those of the numbering */
+  const struct channel_kinds *kinds; /* shared with the numbering */
   uint32_t max_zeroes;
 
   uint32_t *head, *tail, *next; /* lists of handshakes by the receiver's location */

@@ -31,7 +31,7 @@ struct run {
   uint8_t *rows;
   uint64_t stride; /* bytes from one row to the next */
   uint32_t limit; /* while n is below this, every enabled event is reported */
-  uint32_t sieve; /* likewise, except those in `skip`; if both are 0, wanted() decides */
+  uint32_t sieve; /* like `limit`, for events not in `skip`; if both are 0, wanted() decides */
   uint32_t capacity, first, first_choice;
   int32_t full;
   const uint64_t *skip;
@@ -46,9 +46,9 @@ struct run {
 //@
   uint32_t ticks, stopped;
   uint32_t iterations; /* the ticks that loops in d_steps account for */
-  uint32_t n_rows;     /* that were filled when the current d_step began */
+  uint32_t n_rows;     /* the rows that were filled when the current d_step began */
   uint32_t differs;    /* an offset into a row, for same_on_path() */
-  uint32_t length;  /* of the state being expanded */
+  uint32_t length;  /* the length of the state being expanded */
   uint32_t any;     /* some step was executable */
   uint32_t timeout; /* the value of Promela's timeout */
   uint32_t base, step; /* trace records of the previous and the latest step */
@@ -62,9 +62,9 @@ struct run {
   uint32_t checks;                /* CHECK_PATH if only one path is followed, else 0 */
 //@ JOINS
   struct joins *joins;
-  uint32_t n_joined; /* entries of that table */
+  uint32_t n_joined; /* entries of `joins` */
 //@ MOVERS
-  uint64_t movers; /* of the held state being expanded */
+  uint64_t movers; /* the movers of the held state being expanded */
 //@ RELAYS
   /* A cycle was cut. Control may have passed through further processes on it, so the movers of
    * the events after a state now depend on the path to it, and not on the state alone. */

@@ -28,7 +28,7 @@
 enum {
   FIRST_FUEL = 256,
   FUEL_PER_TEST = 4, /* more would delay the report of a long cycle */
-  FUEL_PER_CALL = 8192 /* of a loop's function, which does not poll */
+  FUEL_PER_CALL = 8192 /* spent by a call of a loop's function, which does not poll */
 };
 
 /* Polls periodically during an event of many steps. True if the call is to end. */

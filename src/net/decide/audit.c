@@ -14,10 +14,10 @@
 #include <string.h>
 
 enum {
-  PLACE_COST = 8, /* of testing a marking, for each place */
+  PLACE_COST = 8, /* the cost of testing a marking, for each place */
   STEP_COST = 30,
-  BYTES_PER_COST = 8,      /* of a marking that is copied */
-  MARKED_WORDS = 32 << 10, /* for the markings on which traps are tested */
+  BYTES_PER_COST = 8,      /* bytes of a marking that one unit of cost copies */
+  MARKED_WORDS = 32 << 10, /* room for the markings on which traps are tested */
   SEED = 1
 };
 
@@ -39,12 +39,12 @@ struct net_audit {
   struct arena *arena;
   struct net_audit_counts counts;
   struct guided_walks wide;
-  struct replay replay, other; /* in the net; in a slice or the reduced net */
+  struct replay replay, other; /* a run in the net; one in a slice or the reduced net */
   bool *has_fired;             /* [transition] */
   uint8_t *tests;              /* [transition]: of the marking after it, on walks */
   int64_t *sum;                /* [place] */
   uint64_t *set_tokens;        /* [net_bound.set] */
-  uint64_t *marked;            /* of tested markings, a bit for each place */
+  uint64_t *marked;            /* by tested marking: a bit for each place */
   uint32_t words, n_marked, max_marked;
   uint64_t random;
 };

@@ -20,7 +20,7 @@ struct marking_graph {
   const struct fire *fire;
   struct arena *arena;
   double deadline;
-  jmp_buf failure; /* for lack of memory or time */
+  jmp_buf failure; /* taken when memory or time runs out */
   const char *why;
   uint32_t n, capacity;
   uint8_t *marking; /* `capacity` of fire->bytes each */
@@ -45,7 +45,7 @@ static void poll_time(struct marking_graph *g, uint32_t i) {
 struct graph_builder {
   uint32_t *table; /* numbers of markings plus 1; 0: empty */
   uint64_t mask;
-  uint32_t *target; /* of the edges, in the order of their sources */
+  uint32_t *target; /* by edge, in the order of their sources */
   uint64_t n_edges, capacity;
 };
 

@@ -18,7 +18,7 @@
 
 enum {
   MAX_TRAPS = 16,          /* for one term */
-  LIBRARY_BYTES = 64 << 20 /* of Z3's code, and what its allocator does not count */
+  LIBRARY_BYTES = 64 << 20 /* Z3's code, and what its allocator does not count */
 };
 
 static const char NO_MEMORY[] = "the memory budget was reached";

@@ -8,7 +8,7 @@
 /* None of this depends on the width of the counters. */
 struct net_facts {
   const struct net *net;
-  const struct net_layout *layout; /* for its units, sets and proven bounds */
+  const struct net_layout *layout; /* supplies the units, sets and proven bounds */
   struct changes changes;
   bool *is_dead;  /* [transition]: it is never enabled */
   bool *is_reset; /* [place]: it may have fewer tokens than the state equation says */

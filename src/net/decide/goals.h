@@ -13,7 +13,7 @@ struct goal {
   uint32_t query;
   uint32_t group; /* 1 + the place or transition, if the goal is for one of all; else 0 */
   const struct net_term *term;
-  const struct net_term *sum; /* of a bound: the larger the better. Otherwise NULL */
+  const struct net_term *sum; /* for a bound: what to maximise. Otherwise NULL */
   bool is_provable;           /* false: it shows nothing if the goal is unreachable */
   struct net_term node[3];    /* storage for `term`, so a goal must not be moved */
 };

@@ -15,7 +15,7 @@ static const double EXACT = 0x1p52;
 
 enum truth { NEVER, MAYBE, ALWAYS };
 
-struct set_summary { /* of the coefficients of a set's places in a sum */
+struct set_summary { /* sums up the coefficients of a set's places in a sum */
   uint32_t n;
   double largest;
 };
@@ -23,7 +23,7 @@ struct set_summary { /* of the coefficients of a set's places in a sum */
 struct invariants {
   const struct net_facts *facts;
   double constant, *coefficient; /* the sum under construction; [place] */
-  uint32_t *place, n;            /* the places in it */
+  uint32_t *place, n;            /* the places in the sum */
   bool *is_listed;               /* [place] */
   struct set_summary *set;       /* [net_bound.set] */
 };

@@ -30,9 +30,9 @@ struct visit { /* what is known of a node, for one key */
 struct frame {
   struct near_node node;
   uint32_t visit;
-  uint32_t marks;      /* on the stack up to it */
-  uint32_t first_move; /* its moves are from here on */
-  uint64_t order;      /* of its actions */
+  uint32_t marks;      /* marked moves on the stack up to this frame */
+  uint32_t first_move; /* where its moves begin in near.move */
+  uint64_t order;      /* seeds the order of its actions */
   uint32_t rank, action, moves_left;
 };
 
@@ -55,7 +55,7 @@ struct near {
   uint64_t work, random;
   uint64_t patience; /* a mask: the order changes once in about so many steps */
   uint32_t n_ranks;  /* a power of two, at least the number of actions */
-  uint32_t shift;    /* from the work of a search to that of one nested in it */
+  uint32_t shift;    /* a nested search gets its caller's work, shifted right by this */
   uint8_t *row;
   struct hash_table marking_index;
   struct pair_map visit_index;

@@ -10,7 +10,7 @@ enum { NET_SAMPLED_FIRINGS = 2 }; /* of each transition */
 struct net_sample {
   const struct net_layout *layout;
   const uint8_t *state;
-  uint32_t transition; /* that led to it */
+  uint32_t transition; /* the transition that led to it */
 };
 
 struct net_samples {

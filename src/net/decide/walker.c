@@ -19,7 +19,7 @@ enum {
   MIN_LENGTH = 128,
   MAX_LENGTH = 1 << 20,
   STEP_WORK = 8,
-  CANDIDATES = 24, /* that a guided step compares */
+  CANDIDATES = 24, /* transitions that a guided step compares */
   TOURNAMENT = 6
 };
 

@@ -15,8 +15,8 @@
 #include <string.h>
 
 enum {
-  MAX_PAIRS = 64, /* of a fusion, unless they are fewer than the steps that they replace */
-  MAX_LENGTH = 1 << 20, /* of a step, in original transitions; also bounds its weights */
+  MAX_PAIRS = 64, /* bounds a fusion, unless its pairs are fewer than the steps they replace */
+  MAX_LENGTH = 1 << 20, /* original transitions in a step; also bounds its weights */
   MAX_WORK = 1 << 27
 };
 

@@ -12,9 +12,9 @@ struct outcome_cpu { /* in seconds of CPU time, without the system's C compiler 
   struct outcome_activity {
     const char *name;
     double seconds;
-  } activity[OUTCOME_ACTIVITIES]; /* those that have run */
+  } activity[OUTCOME_ACTIVITIES]; /* the activities that have run */
   uint32_t n;
-  uint32_t cores; /* that the plan has divided */
+  uint32_t cores; /* the cores that the plan has divided */
   double path;    /* the critical path; 0 unless it was measured */
 };
 

@@ -6,16 +6,15 @@
 
 struct audit_summary {
   uint64_t audits;  /* reduced searches and proofs that were audited; 0: there is no report */
-  uint64_t partial; /* those of them of which only a sample was tested */
-  uint64_t missed;  /* those of which no state could be tested in full */
-  uint64_t sampled; /* of their states, that were tested */
+  uint64_t partial; /* audits in which only a sample was tested */
+  uint64_t missed;  /* audits in which no state could be tested in full */
+  uint64_t sampled; /* states of the searches that were tested */
   uint64_t walked;  /* further states that were */
-  const char *failure;      /* the first fact that did not hold, or NULL */
-  const char *switched_off; /* because of failures, as a phrase such as "por and merge" */
-  uint32_t
-      has_disagreement;    /* of the interpreter and the compiled model; nothing is verified */
-  uint32_t lacks_compiled; /* a proof had no compiled model to compare the interpreter with */
-  bool has_withdrawn;      /* an audit has failed when no search could be repeated */
+  const char *failure;       /* the first fact that did not hold, or NULL */
+  const char *switched_off;  /* because of failures, as a phrase such as "por and merge" */
+  uint32_t has_disagreement; /* interpreter and compiled model disagree; nothing is verified */
+  uint32_t lacks_compiled;   /* a proof had no compiled model to compare the interpreter with */
+  bool has_withdrawn;        /* an audit has failed when no search could be repeated */
 };
 
 /* Warns that a fact has failed, and that the answer is sought again without these methods.

@@ -13,7 +13,7 @@ struct test {
   enum outcome_verdict verdict;
   double seconds;
   uint32_t property; /* as in outcome_finding; TS_NONE: the test is not for one */
-  const struct outcome_expectation *expectation; /* that it stands for, or NULL */
+  const struct outcome_expectation *expectation; /* what the test stands for, or NULL */
 };
 
 /* A test for the verdict of the whole check answers for all properties. */

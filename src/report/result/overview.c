@@ -23,7 +23,7 @@ struct table {
   struct outcome_overview how;
   FILE *out;
   int title_width, word_width;
-  int label_width; /* of the lines below the properties */
+  int label_width; /* applies to the lines below the properties */
 };
 
 struct title {

@@ -18,13 +18,13 @@
 extern const char page_text[]; /* page.html */
 
 struct page {
-  const struct outcome *outcome; /* with a run */
-  const struct source *source;   /* or NULL */
+  const struct outcome *outcome; /* must have a run */
+  const struct source *source;   /* may be NULL */
   const struct filter *filter;   /* the one with which the page opens, or NULL */
-  const char *ending;            /* of a simulation, in words; else NULL */
+  const char *ending;            /* how a simulation has ended, in words; else NULL */
   bool has_error;                /* the simulation has met one */
   bool has_locations;            /* the model can explain any state, not only a deadlock */
-  const char *purpose;           /* of the trail, or NULL */
+  const char *purpose;           /* what the trail is for, or NULL */
   struct remarks remarks;
 };
 

@@ -28,7 +28,7 @@ struct plan_report {
   const struct ts_group *symmetry; /* as in struct outcome */
   uint64_t first_states; /* states of the preceding plain search; 0 if there was none */
   uint64_t probes;
-  uint32_t slow_threads; /* that a search gave up for one thread; else 0 */
+  uint32_t slow_threads; /* threads that a search gave up for a single one; else 0 */
   uint32_t n_shared;     /* claims that the search for another property answered */
   bool is_symbolic;
   /* The states that the symbolic engine had found when it ended without an answer; or NULL. */

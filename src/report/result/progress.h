@@ -21,7 +21,7 @@ struct progress_cores {   /* what they do; all 0 if there is one, or one use for
 struct progress_job {
   uint32_t decided, properties;
   uint64_t memory; /* the budget, bytes */
-  uint64_t states; /* of the searches that have ended or are suspended */
+  uint64_t states; /* states of the searches that have ended or are suspended */
   struct progress_cores cores;
 };
 
@@ -36,12 +36,12 @@ struct progress {
   struct thread_latch closed;
   struct progress_job job;
   struct search_stats stats, sets;   /* of an explicit search, and of the symbolic engine */
-  struct search_limit_options limit; /* of that search */
-  const char *property;              /* likewise; or NULL */
+  struct search_limit_options limit; /* the limits of the explicit search */
+  const char *property;              /* what the explicit search checks; or NULL */
   double rate;                       /* events per second, smoothed */
   double trend_time;                 /* when the number of open states was last compared, */
-  uint64_t trend_open;               /* that number, */
-  const char *trend;                 /* and how it had changed; "" at first */
+  uint64_t trend_open;               /* the number of open states at `trend_time` */
+  const char *trend; /* how the number of open states had changed; "" at first */
 };
 
 /* `out` may be NULL. The struct must not move until it is closed. */

@@ -6,8 +6,8 @@
 #include "report/outcome.h"
 
 enum unreached_kind {
-  UNREACHED,               /* control never arrived at it */
-  UNREACHED_FIRST,         /* likewise, and it is the first of a stretch of such statements */
+  UNREACHED,               /* control never arrived at the statement */
+  UNREACHED_FIRST,         /* UNREACHED, and the first of a stretch of such statements */
   UNREACHED_NEVER_POSSIBLE /* control arrived, but it was never executable */
 };
 

@@ -11,9 +11,9 @@
 #include <string.h>
 
 enum {
-  MAX_LINES = 11, /* of each list, with its headings */
-  FEW_LINES = 3,  /* of each list in the shortest form */
-  MAX_CALLS = 6   /* on a line */
+  MAX_LINES = 11, /* lines of each list, with its headings */
+  FEW_LINES = 3,  /* lines of each list in the shortest form */
+  MAX_CALLS = 6   /* calls named on one line */
 };
 
 struct list {
@@ -21,7 +21,7 @@ struct list {
   FILE *out;
   const char *heading;
   enum outcome_unreached form;
-  const char *process; /* of the last heading, or NULL */
+  const char *process; /* the process in the last heading, or NULL */
   uint32_t n_lines;
   uint32_t n_shown; /* statements; each call counts */
   /* The statement whose line is not printed yet, or NULL, and the lines of its calls. */

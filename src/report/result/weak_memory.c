@@ -25,7 +25,7 @@ static const char *const role_name[TS_ROLES] = {[TS_DELAYED] = "delayed",
                                                 [TS_PRIVATE] = "private"};
 
 static const struct {
-  const char *name; /* in JSON */
+  const char *name; /* the key in JSON */
   const char *remark;
   const char *guess; /* what is guessed of the statement, or NULL */
 } locks[] = {

@@ -27,7 +27,7 @@ struct analysis {
   uint32_t cycle_start, step;
   uint8_t *state; /* before the step */
   uint32_t length;
-  uint64_t ticks; /* that are left */
+  uint64_t ticks; /* the ticks that are left */
   bool is_stopped;
 };
 

@@ -25,7 +25,7 @@ struct cycle {
   const struct cycle_idler *idle;
   uint32_t start;            /* the steps before the cycle */
   struct ts_waiters blocked; /* idle processes that are never enabled, at the cycle's start */
-  struct ts_waiters resting; /* the same, and those that have ended */
+  struct ts_waiters resting; /* `blocked`, and the processes that have ended */
   struct roster moving;      /* the processes that move in the cycle */
   enum search_fairness
       excluded_by;            /* the weakest fairness that excludes it, or SEARCH_UNFAIR */

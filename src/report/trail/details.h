@@ -45,14 +45,14 @@ struct details_select {
 struct details {
   const struct ts *ts;
   struct budget *budget;
-  size_t bytes; /* of this struct, and of `changer` after it */
+  size_t bytes; /* the size of this struct, and of `changer` after it */
   const uint8_t *before;
   uint32_t n_steps, n_listed; /* the inner steps; reports list at most STEPS_INNER */
   uint32_t capacity;
   uint32_t *action;              /* by inner step */
-  struct ts_transfer *transfer;  /* likewise */
-  struct details_select *select; /* likewise */
-  uint8_t *rank;                 /* likewise: enum details_rank */
+  struct ts_transfer *transfer;  /* by inner step */
+  struct details_select *select; /* by inner step */
+  uint8_t *rank;                 /* by inner step: enum details_rank */
   uint32_t *changer;             /* by slot: 1 + the last inner step that changed it, or 0 */
   uint32_t failed;               /* the first inner step that is known to fail, or TS_NONE */
   bool is_obscure;               /* the values at that step are not all known */

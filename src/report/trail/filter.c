@@ -90,7 +90,7 @@ struct lookup {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } valid; /* without their indices, unless the pattern has one and they fit the rest of it */
+  } valid; /* names without indices, unless the pattern has one and they fit the rest of it */
   size_t length;
 };
 

@@ -21,7 +21,7 @@ struct statement_run {
 struct delayed_store {
   struct statement_run at;
   uint32_t slot;
-  uint32_t committed;               /* its time; TS_NONE: never, as under release/acquire */
+  uint32_t committed; /* when it was committed; TS_NONE: never, as under release/acquire */
   struct statement_run overtaker;   /* the next statement of its process, if that came first */
   struct statement_run last_missed; /* the last load that got an older value */
 };
@@ -30,7 +30,7 @@ struct delayed_store {
 struct passage {
   uint32_t place, pid, time;
   uint32_t next;     /* the time of the process's next statement, or TS_NONE */
-  uint32_t n_stores; /* so far */
+  uint32_t n_stores; /* the stores so far */
 };
 
 struct follower {

@@ -15,7 +15,7 @@ struct writer {
   struct json *json;
   const struct ts *ts;
   enum run_json_form form;
-  struct inside *inside; /* or NULL */
+  struct inside *inside; /* may be NULL */
   struct details *details;
   uint64_t n_wraps;      /* in the whole run */
   uint32_t n_unsearched; /* steps whose wraps are not counted */

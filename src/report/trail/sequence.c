@@ -21,7 +21,7 @@
 #include <string.h>
 
 struct message {
-  uint32_t row, number; /* of its send */
+  uint32_t row, number; /* the row of its send, and the message's number */
   const int32_t *value;
   uint32_t n_values;
 };
@@ -36,13 +36,13 @@ struct sequence {
   const struct search_trail *trail;
   const struct filter *filter;
   struct arena *arena;
-  struct inside *inside; /* or NULL */
+  struct inside *inside; /* may be NULL */
   struct details *details;
   uint8_t *previous;
   uint32_t length, step;
   bool passes;                    /* the filter passes the current step */
   bool has_fault;                 /* the current step has one, and so is shown in full */
-  const char *channel;            /* that the current statement uses, or NULL */
+  const char *channel;            /* the channel that the current statement uses, or NULL */
   uint32_t n_buffered;            /* buffered messages so far, which gives their numbers */
   struct queue *queue, *at_cycle; /* by channel: now, and when the cycle began */
   struct {

@@ -28,7 +28,7 @@
 #define TEXT_LANES      6u  /* at most, beside one column; they are two characters apart */
 
 struct column {
-  uint32_t x;                /* of its lifeline */
+  uint32_t x;                /* the position of its lifeline */
   uint32_t n_lanes;          /* the lanes to its left, from left to right */
   uint32_t lane[TEXT_LANES]; /* 1 + the row of the send; 0 if the lane is free */
 };
@@ -37,8 +37,8 @@ struct canvas {
   const struct sequence_chart *chart;
   FILE *out;
   struct column *column;
-  uint32_t width; /* of a column without the lanes */
-  uint32_t size;  /* of a line */
+  uint32_t width; /* the width of a column without the lanes */
+  uint32_t size;  /* the size of a line */
   char *line;
   bool has_label; /* the line has the whole label of its row */
 };

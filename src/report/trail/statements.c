@@ -73,7 +73,7 @@ struct listing {
   struct inside inside;
   struct statements list;
   uint32_t n_steps;
-  uint64_t capacity; /* of list.step, which is taken from the budget */
+  uint64_t capacity; /* the capacity of list.step, which is taken from the budget */
   uint32_t polled;   /* n_steps at the last look at the limits */
 };
 

@@ -9,12 +9,12 @@
 
 struct statement {
   uint32_t action;
-  uint32_t rank;    /* among the actions of its process */
+  uint32_t rank;    /* its position among the actions of its process */
   const char *name; /* "P[1]: x = 2"; not unique */
 };
 
 struct statements {
-  struct statement *at; /* those that the run executes, by ascending action */
+  struct statement *at; /* the statements that the run executes, by ascending action */
   uint32_t n, capacity;
   /* Event i has the actions step[first[i]] to step[first[i + 1] - 1], of which the first is its
    * own. Of a long event, only the first STEPS_INNER are listed. */

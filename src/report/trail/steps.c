@@ -31,7 +31,7 @@
 
 struct list {
   const struct steps *steps;
-  const char *label; /* before the first item, or NULL */
+  const char *label; /* printed before the first item; or NULL */
   int indent, column;
   uint32_t n_full; /* lines */
 };
@@ -134,7 +134,7 @@ struct listing {
   const uint8_t *state;
   bool is_selection; /* the filter names variables */
   bool shows_all, is_limited;
-  bool zero, empty, stale; /* such values were left out */
+  bool zero, empty, stale; /* values of these kinds were left out */
   uint32_t n_cut;          /* values beyond the limits */
 };
 

@@ -33,14 +33,14 @@ struct steps {
   const char *folder; /* its first folder_length bytes begin the file of every statement */
   size_t folder_length;
   const char
-      *only_file; /* of all statements, if a terminal has no room to repeat it; or NULL */
+      *only_file; /* the one file of all statements, if a terminal cannot repeat it; or NULL */
   /* For steps_replay(): steps in [skip_from, skip_to) are left out. */
   uint32_t skip_from, skip_to;
-  uint32_t n_events, n_cycle;  /* of the trail; n_cycle is 0 if it has no cycle */
+  uint32_t n_events, n_cycle;  /* the trail's events, and those in its cycle, if it has one */
   bool grows;                  /* the cycle leads to a larger marking */
   struct inside *inside;       /* finds the steps inside an event, or NULL */
-  struct details *details;     /* of the latest event */
-  const struct filter *filter; /* or NULL */
+  struct details *details;     /* describes the latest event */
+  const struct filter *filter; /* may be NULL */
   struct remarks remarks;
   const struct ts_waiters *waiters; /* in the state that steps_state() prints, or NULL */
   uint32_t n_shown;                 /* steps that steps_replay() has printed */

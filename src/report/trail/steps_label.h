@@ -61,10 +61,10 @@ bool steps_is_implicit(const struct ts_shape *, uint32_t action);
 
 struct steps_label_options {
   struct inside *inside;      /* finds the steps inside an event, or NULL */
-  uint32_t length;            /* of the source state */
+  uint32_t length;            /* the length of the source state */
   bool statements;            /* omit locations, which the graph's nodes already show */
   bool is_stable;             /* uses steps_stable_statement() */
-  const struct ts_edge *edge; /* of the event; may be NULL if that has a successor */
+  const struct ts_edge *edge; /* the event's edge; may be NULL if the event has a successor */
 };
 
 /* The statements of an event on one line: "P_0: NCS -> choose {…}; Q: …". Cut to

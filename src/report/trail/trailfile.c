@@ -24,7 +24,7 @@ struct reader {
   struct diag *diag;
   const struct source *source;
   uint32_t at;      /* next byte */
-  uint32_t end;     /* of the current line, without its newline */
+  uint32_t end;     /* the end of the current line, without its newline */
   bool has_options; /* format 2 and later */
   bool has_claims;  /* format 3 and later */
   struct {

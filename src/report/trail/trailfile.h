@@ -50,28 +50,28 @@
 #define TRAILFILE_MAX_PLACES 255u
 
 struct trailfile {
-  uint32_t format; /* of a file that was read */
+  uint32_t format; /* the format number, if the file was read */
   const char *model;
   uint64_t model_hash;
   uint32_t n_options, n_invariants;
   const char *const *option; /* "NAME=VALUE" or "NAME", as after the dashes of a command line */
   const char *const *invariant;
-  const char *claim;             /* its name, or NULL */
+  const char *claim;             /* the claim's name, or NULL */
   bool is_generalised;           /* the claim's generalised automaton was used */
   enum search_fairness fairness; /* assumed by the search; recorded for lassos only */
   uint32_t places;               /* as in struct ts_shape; 0 if there is no line "places" */
   bool merges;                   /* statements are merged */
   enum ts_merging merging;       /* by this rule */
-  bool merges_selects;           /* and so is the loop of a `select` */
+  bool merges_selects;           /* the loop of a `select` is merged too */
   bool acceptance, progress;     /* labels checked along with the claim, if that matters */
   bool is_revised;              /* for writing: the model means something else under format 3 */
-  const char *cause;            /* of the error, or NULL */
+  const char *cause;            /* what caused the error, or NULL */
   const struct ts_shape *shape; /* for writing: gives the cause if that is NULL; or NULL */
   struct ts_paths paths;        /* n is 0: the choices are those of the model */
   struct statements statements; /* `first` is NULL if the trail has none */
-  const char *purpose;          /* or NULL */
+  const char *purpose;          /* may be NULL */
   struct remarks remarks;
-  struct search_error error; /* with the trail; its events live in the arena */
+  struct search_error error; /* includes the trail, whose events live in the arena */
 };
 
 /* Writes a whole trail. Errors show in ferror(out). */

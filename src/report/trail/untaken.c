@@ -23,11 +23,11 @@
 
 enum {
   ROWS = 32,            /* also the outcomes of one action that are looked at */
-  MAX_STATES = 5000,    /* that one search adds to those of the cycle */
-  NEAR_STATES = 1000,   /* of those, breadth-first */
-  MAX_BYTES = 1 << 22,  /* of all states */
+  MAX_STATES = 5000,    /* states that one search adds to those of the cycle */
+  NEAR_STATES = 1000,   /* the first of MAX_STATES, which are found breadth-first */
+  MAX_BYTES = 1 << 22,  /* memory for all states */
   MAX_WORK = 1 << 19,   /* steps of all events that are looked at */
-  WORK_PER_TICK = 4096, /* of a long event */
+  WORK_PER_TICK = 4096, /* the work charged for each tick of a long event */
   MAX_COUNTED = 2000,   /* states that the counting of selects adds to those of the cycle */
   MAX_CANDIDATES = 64
 };
@@ -51,21 +51,21 @@ struct survey {
   struct details *details;
   struct list next;
   struct search_walk walk;
-  bool is_closed; /* these four */
+  bool is_closed; /* `inside`, `details`, `next` and `walk` were freed */
   uint64_t work, random;
   uint64_t constant, letter;   /* the constant propositions, and their values */
   struct pair_map taken, left; /* by the cycle: (process, statement) and (process, location) */
-  struct pair_map numbers;     /* of the candidates, by (process, statement) */
+  struct pair_map numbers;     /* finds candidates by (process, statement) */
   struct candidate candidate[MAX_CANDIDATES];
   uint32_t n_candidates;
   struct {
     struct visited *at;
     uint32_t n, capacity;
-  } states;                     /* those of the cycle, and then those of the latest search */
+  } states;                     /* the cycle's states, and then the latest search's */
   uint32_t n_cycle, n_counted;  /* the last n_counted of the cycle's are reached by counting */
   uint64_t executed;            /* candidates, by the latest event */
   bool only_counts;             /* the latest event does nothing but count in a select */
-  struct details_select select; /* of the statement being visited */
+  struct details_select select; /* belongs to the statement being visited */
 };
 
 /* ---- statements ---- */

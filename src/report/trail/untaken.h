@@ -13,8 +13,8 @@ struct untaken_option {
   const char *process, *statement;
   struct ts_position position;
   uint32_t enabled; /* the number of the cycle's states in which it is enabled */
-  bool is_value; /* of a select that is a loop, so `enabled` also counts states beside the cycle
-                  */
+  bool is_value; /* a value of a select that is a loop, so `enabled` also counts states beside
+                    the cycle */
 };
 
 struct untaken {

@@ -18,11 +18,11 @@
 
 struct why {
   bool is_stuck;             /* the error is a deadlock or an invalid end state */
-  struct ts_waiters waiters; /* if so, what each process waits for */
+  struct ts_waiters waiters; /* with is_stuck: what each process waits for */
   struct waiters_removed removed;
   const char *values;       /* the values that caused a failure, or NULL */
-  const char *named_values; /* the same for people; also those of a claim's propositions */
-  struct writers writers;   /* of those values */
+  const char *named_values; /* `values` for people, and the values of a claim's propositions */
+  struct writers writers;   /* the steps that last wrote `values` */
   struct cycle cycle;
   struct reordering reordering;
   bool is_of_claim;   /* the run violates the claim, and not a property of the model */

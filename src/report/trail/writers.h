@@ -23,7 +23,7 @@ struct writers {
   const struct ts_shape *shape;
   uint32_t n;
   struct last_write *at;
-  bool has_more, is_claim; /* as in the request */
+  bool has_more, is_claim; /* as in struct writers_request */
 };
 
 struct writers_request {
@@ -32,7 +32,7 @@ struct writers_request {
   struct inside *inside;
   const struct ts_reads *reads;
   const uint8_t *last;          /* the last state */
-  const struct ts_fault *fault; /* that the last event raises, or NULL */
+  const struct ts_fault *fault; /* the fault that the last event raises, or NULL */
   bool is_claim;                /* the claim raises it, before the model moves */
 };
 

@@ -19,7 +19,7 @@
 
 #define PARENTS_PAGE 4096u
 
-enum { BITS, NTHS, FILES, SPILLED_BYTES = 16 * DISK_PAGE /* of each array, in memory */ };
+enum { BITS, NTHS, FILES, SPILLED_BYTES = 16 * DISK_PAGE /* each array's, in memory */ };
 
 void parents_init(struct parents *p, struct budget *budget) {
   *p = (struct parents){.budget = budget};

@@ -33,8 +33,8 @@ struct path_source {
    * Returns PATH_BROKEN, an internal error, if they cannot be reconstructed. */
   uint64_t (*path)(struct search *, uint64_t number, struct ts_event *event);
   uint64_t pred;   /* for parent links: the parent of the last answered row, */
-  uint32_t nth;    /* that row's index among its successors, */
-  uint32_t *fresh; /* and scratch for the indices of new rows */
+  uint32_t nth;    /* for parent links: that row's index among the successors of `pred` */
+  uint32_t *fresh; /* for parent links: scratch for the indices of new rows */
 };
 
 #endif

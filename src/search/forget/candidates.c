@@ -22,7 +22,7 @@ struct queue {
 /* `any` is the bitmap of the ranks that are not empty. */
 struct candidates {
   struct budget *budget;
-  uint32_t bytes; /* of a ref */
+  uint32_t bytes; /* the size of a ref */
   uint8_t *spare; /* a free block, or NULL */
   uint64_t random, n;
   uint64_t any[RANK_WORDS];

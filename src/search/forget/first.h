@@ -8,8 +8,8 @@
 #include "search/watch.h"
 
 struct first {
-  struct search_options options; /* of the first search */
-  struct search_options second;  /* of the second search */
+  struct search_options options; /* for the first search */
+  struct search_options second;
   struct counters counters;
   struct watch watch;
 };

@@ -31,9 +31,9 @@
 struct gain {
   const struct once *once;
   uint64_t full;          /* mask of a state's counter; the bits above it hold its node */
-  uint32_t node;          /* of the state that was just closed */
-  struct rows successors; /* its successors */
-  struct rows neighbours; /* the predecessors or successors of one of those */
+  uint32_t node;          /* the node of the state that was just closed */
+  struct rows successors; /* the successors of `node` */
+  struct rows neighbours; /* the predecessors or successors of one of `successors` */
 };
 
 /* After PATIENCE states in a row that one action discovered had too many predecessors, they are
@@ -46,11 +46,11 @@ struct forget {
   const struct ts *ts;
   uint64_t *initial; /* finished hashes of the initial states, if there are several; or NULL */
   uint64_t full;     /* the value of a saturated counter */
-  uint32_t shift;    /* of the node, above the counter */
+  uint32_t shift;    /* the position of the node in a state's bits, above the counter */
   bool has_gains;    /* the order needs the gains of open states */
   uint64_t n_saturated;       /* states with saturated counters */
   uint8_t overflows[ACTIONS]; /* overflows in a row; above PATIENCE, the states skipped since */
-  struct gain gain;           /* with has_gains */
+  struct gain gain;           /* valid with has_gains */
 };
 
 /* ONE is a count of 1 at the counter's position in a state's bits. */

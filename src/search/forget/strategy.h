@@ -46,7 +46,7 @@ struct strategy {
   struct strategy_part part[4];
   uint32_t share;    /* the N of share/N; 0 if shares are not used */
   uint32_t criteria; /* bit set of the criteria in use */
-  uint32_t period;   /* of the strata */
+  uint32_t period;   /* the strata repeat after this many levels */
   uint64_t offsets;  /* bit o: keep states whose depth modulo period is o */
   enum candidates_pick pick;
   bool has_pick;         /* `pick` was given explicitly */

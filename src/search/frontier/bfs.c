@@ -37,7 +37,7 @@ struct frontier {
   uint64_t level_end;       /* the value of `expanded` that ends the level */
   uint64_t levels;
   uint64_t *first;              /* [level]: its first state */
-  uint64_t capacity;            /* of `first` */
+  uint64_t capacity;            /* the capacity of `first` */
   uint64_t back_edges, longest; /* longest: the most levels that one goes back */
   uint64_t record_below;        /* an edge to a state below this beats `longest` */
   bool any_back_edge;

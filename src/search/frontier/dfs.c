@@ -52,12 +52,12 @@ struct frontier {
   uint32_t next_batch;           /* index in `batches` for the next expansion */
   enum phase phase;
   struct open_range range; /* for LOOKUP */
-  uint32_t likely;         /* its row that was fired ahead, or UINT32_MAX */
+  uint32_t likely;         /* the row of `range` that was fired ahead, or UINT32_MAX */
   struct open top;         /* the state to hand out next */
-  uint32_t node;           /* of the top frame; TDTREE_NONE for the root or without a tree */
-  uint64_t base;           /* depth of the lowest frame; UINT64_MAX for the root */
-  struct node_list added;  /* open nodes added from outside */
-  uint64_t n_started;      /* how many of them have been started */
+  uint32_t node;          /* the top frame's node; TDTREE_NONE for the root or without a tree */
+  uint64_t base;          /* depth of the lowest frame; UINT64_MAX for the root */
+  struct node_list added; /* open nodes added from outside */
+  uint64_t n_started;     /* how many of them have been started */
 };
 
 static void dfs_close(struct frontier *f) {

@@ -32,7 +32,7 @@
 
 struct level {
   uint64_t begin, head;          /* first item; first unfinished item */
-  struct ts_event cursor, noted; /* of the item at `head`; see struct open */
+  struct ts_event cursor, noted; /* belong to the item at `head`; see struct open */
 };
 
 /* `items` is the array of all levels' nodes, and `open` counts those that are not closed yet.
@@ -49,7 +49,7 @@ struct frontier {
   uint64_t n_levels, capacity;
   uint64_t next_begin; /* start of the level being filled, and end of the top one */
   uint64_t fired;      /* the next item to fire */
-  bool partial;        /* that item was fired only up to part_end */
+  bool partial;        /* the item `fired` was fired only up to part_end */
   struct ts_event part_end;
   bool root_done;
   struct ts_event root_cursor;

@@ -18,7 +18,7 @@
 struct queue_block {
   struct queue_block *next;
   size_t bytes;
-  uint8_t *end; /* of the items; set once the next block is in use */
+  uint8_t *end; /* the end of the items; set once the next block is in use */
 };
 
 /* Chooses what an item holds. A packed state may vary in size, so item_bytes is then the

@@ -29,11 +29,11 @@ struct queue {
   struct budget *budget;
   uint32_t item_bytes; /* bytes of the largest item */
   struct queue_block *first, *last, *spare;
-  uint8_t *read;         /* in the first block */
-  uint8_t *write, *end;  /* in the last */
+  uint8_t *read;         /* a position in the first block */
+  uint8_t *write, *end;  /* positions in the last block */
   struct disk_file file; /* it has a disk if the queue spills */
   uint64_t file_read;    /* bytes that have gone on to the first block, */
-  size_t second_read;    /* and those of the second block that have */
+  size_t second_read;    /* bytes of the second block that have gone on to the first */
 };
 
 /* False if the budget is exhausted; queue_close() works even then. */

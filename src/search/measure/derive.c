@@ -42,7 +42,7 @@ struct sampler {
   struct survey_seen seen; /* at most one state per recorded edge, and the initial ones */
   uint8_t *row;
   uint8_t *aside;   /* states to dive from later, one per stride */
-  uint32_t *length; /* of each */
+  uint32_t *length; /* by state of `aside` */
   uint32_t n_aside, aside_capacity;
   struct range *range; /* [slot]: the values seen */
   int8_t *rises;       /* [edge][slot]: the sign of the change */

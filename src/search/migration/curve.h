@@ -13,7 +13,7 @@
 
 struct curve {
   uint64_t states;     /* the target */
-  uint32_t octave;     /* of the next measurement; CURVE_OCTAVES: none is due */
+  uint32_t octave;     /* the next one to measure; CURVE_OCTAVES: none is due */
   uint32_t points;     /* measurements so far, at octaves from `last` upwards */
   uint32_t last;       /* octave of the latest measurement */
   double index_at_end; /* bytes of the index at the target; 0: not predictable */

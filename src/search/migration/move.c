@@ -27,7 +27,7 @@
 
 enum {
   STATE_NANOSECONDS = 300, /* charged to the work clock for each migrated state */
-  LOADING_PART = 64        /* of the budget: what loading needs beyond what was saved */
+  LOADING_PART = 64        /* loading needs this part of the budget beyond what was saved */
 };
 
 /* ---- the rows in transit ---- */

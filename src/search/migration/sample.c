@@ -28,7 +28,7 @@ enum {
   SAMPLE_SLOTS = 4,       /* slots of the hash set per state */
   SAMPLE_WALK = 2,        /* rows for the walk: a state and its successor */
   SAMPLE_EVERY = 4,       /* one in this many states of the walk is taken */
-  SAMPLE_COST = 40000000, /* of the work within its events, at which it ends */
+  SAMPLE_COST = 40000000, /* the walk ends once the work within its events has cost this */
   SAMPLE_MAX_REPEATS = 16 /* the walk restarts after more duplicates in a row */
 };
 

@@ -103,7 +103,7 @@ struct transfer {
   struct search *search;
   const struct store_deferral *to;
   struct store *store;
-  uint64_t n_links; /* that have been adopted */
+  uint64_t n_links; /* the links that have been adopted */
   uint64_t items;
 };
 

@@ -17,7 +17,7 @@
 
 enum {
   TRIGGER_NEAR = 16,     /* the margin is this fraction of the budget, */
-  TRIGGER_LAST = 64,     /* or this one before `sorted` or the first lossy store */
+  TRIGGER_LAST = 64,     /* replaces TRIGGER_NEAR before `sorted` or the first lossy store */
   TRIGGER_MIN_STORE = 8, /* a store below this fraction of the budget does not migrate */
   TRIGGER_COPY = 4,      /* this fraction of the index is added to the margin for a copy */
   TRIGGER_WAITS = 200    /* waits before the compiler is stopped */

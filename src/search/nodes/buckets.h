@@ -16,7 +16,7 @@
 enum { BUCKETS = 64 }; /* for keys around 0; others share the first and the last bucket */
 
 struct bucket_link {
-  uint32_t next, prev; /* in its list, or TDTREE_NONE */
+  uint32_t next, prev; /* its neighbours in its list, or TDTREE_NONE */
   int16_t key;
   bool is_queued; /* it is in a list */
 };

@@ -39,7 +39,7 @@ struct cached {
 /* `full` has the packed states that left the tree, each in a numbered slot, and `removed` lists
  * the slots that eviction has vacated. */
 struct store {
-  struct store_work work; /* of the only worker */
+  struct store_work work; /* there is only one worker */
   struct budget *budget;
   const struct ts *ts;
   struct tdtree *tree;
@@ -51,7 +51,7 @@ struct store {
   uint64_t left;    /* bytes that were free when they last grew */
   uint32_t spacing; /* 0: there are no anchors */
   uint32_t stride;
-  uint64_t n_entries; /* of the cache; an extra one is scratch for firing */
+  uint64_t n_entries; /* the cache's entries; an extra one is scratch for firing */
   uint8_t *cache, *packed;
   struct index index;
   struct vacant removed;

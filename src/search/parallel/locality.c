@@ -32,7 +32,7 @@ static const double EVEN = 1.0 / 3, EVEN_HALF = 1;
 
 struct choice {
   struct team *team;
-  struct partition *partition; /* whose rows are used */
+  struct partition *partition; /* the partition whose rows are used */
   struct ts_batch sample;
   uint32_t *changes; /* by byte; 0 if it never changes or is already selected */
   uint64_t *key;     /* by state of the sample */

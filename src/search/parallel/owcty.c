@@ -53,7 +53,7 @@ struct sweep {
   uint64_t *inside, *seen, *start;
   union entry *entry;
   uint32_t *queue;
-  uint16_t *sender; /* of LINK: the predecessor's partition */
+  uint16_t *sender; /* for LINK: the predecessor's partition */
   uint64_t head, tail;
   struct open open; /* the state that is being fired, if is_partial */
   bool is_partial;

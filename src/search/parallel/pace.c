@@ -6,7 +6,7 @@ enum {
   NARROW_WORK = 64,   /* a round with less work than this keeps no second thread busy */
   NARROW_SAMPLE = 64, /* the width is judged after one round for this much patience */
   SAFETY_LOSS = 2,    /* a search is slow if it takes this multiple of the explored work, */
-  CYCLES_LOSS = 4,    /* or this one if nested depth-first search would replace it */
+  CYCLES_LOSS = 4,    /* replaces SAFETY_LOSS if nested depth-first search is the alternative */
   /* Narrow levels may be only the beginning of a model. Its search returns to threads once the
    * levels have this multiple of what a round needs to pay, so that it does not leave again. */
   WIDE_MARGIN = 8

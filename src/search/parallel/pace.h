@@ -18,7 +18,7 @@ struct pace {
   uint64_t latency; /* as in struct search_parallel_options */
   bool finds_cycles;
   uint64_t rounds;
-  uint64_t work;     /* of all partitions, with the passes of OWCTY */
+  uint64_t work;     /* the sum over all partitions, with the passes of OWCTY */
   uint64_t explored; /* the part of it that a sequential search would have to repeat */
 };
 

@@ -20,15 +20,15 @@
 enum {
   ROUND_MAX = 4 << 20,  /* bytes that one partition sends in a round, at most */
   ROUND_ALL = 16 << 20, /* bytes that all partitions of a process send together */
-  ROUND_MIN = 1 << 20,  /* but each may send at least this, */
-  ROUND_PART = 64,      /* or this fraction of its memory, if that is less */
+  ROUND_MIN = 1 << 20,  /* bytes that a partition may send in spite of ROUND_ALL */
+  ROUND_PART = 64,      /* ROUND_MIN is at most this fraction of a partition's memory */
   BOX_BYTES = 16 << 10, /* the smallest box, if memory allows */
   HALVES_FROM =
       4, /* from this many partitions on, one half of a state decides its owner in `tree` */
-  RESERVE_PART = 128,     /* of the budget stays with the whole, for levels and the trail */
+  RESERVE_PART = 128, /* the whole keeps this part of the budget, for levels and the trail */
   CYCLE_CHECK_GROWTH = 8, /* growth of the state count between two cycle checks */
   COLLECT_PART = 64,      /* a collection phase lasts while unrefs are this part of the tree */
-  CACHE_PART = 16         /* of the cache that the tree leaves free is expanded per round */
+  CACHE_PART = 16         /* a round expands this part of the cache that the tree leaves free */
 };
 
 /* ---- opening ---- */

@@ -8,8 +8,8 @@
 #include "store/deferral.h"
 
 struct parent_link {
-  uint64_t parent;    /* its number in its partition; STORE_NONE: this is an initial state */
-  uint32_t partition; /* of the parent */
+  uint64_t parent; /* its number in the parent's partition; STORE_NONE for an initial state */
+  uint32_t partition; /* the parent's partition */
   uint32_t nth;       /* as worker_follow() takes it, or which initial state */
 };
 

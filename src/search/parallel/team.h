@@ -29,8 +29,8 @@
 
 /* What a partition reports after a round. Zero must be neutral, for transport_merge(). */
 struct status {
-  uint64_t found, stored, visited, events, work; /* so far */
-  uint64_t steps, iterations;                    /* within events, so far */
+  uint64_t found, stored, visited, events, work; /* totals so far */
+  uint64_t steps, iterations;                    /* the work within events so far */
   uint64_t level_end;     /* states of the current level and those before it */
   uint64_t left;          /* states of the level that are still to be expanded */
   uint64_t busy;          /* not 0: it has more to send in this level, or awaits answers */
@@ -43,14 +43,14 @@ struct status {
   uint64_t count;         /* what a phase of OWCTY counts */
   uint64_t error;         /* 1 + the length of its counterexample; 0: it has none */
   uint64_t refuted;       /* the observer's conditions for which it has a witness */
-  uint64_t host_bytes;    /* that its rank uses, if that is another on the host of rank 0 */
+  uint64_t host_bytes;    /* its rank's memory, if that is another rank on the host of rank 0 */
   uint32_t limit_fault;   /* see struct search_result */
   uint8_t limit, ending;  /* enum search_limit; `ending` applies after a checkpoint */
   uint8_t ended_by;       /* as in struct search_result */
   uint8_t flags;          /* enum status_flag */
   uint8_t stopped;        /* strategies that the cost model stopped, 1 << strategy */
   uint8_t n_migrations, store; /* migrations, and the index of its store's kind */
-  uint8_t is_short;            /* of memory: search_is_short_of_memory() */
+  uint8_t is_short;            /* search_is_short_of_memory() */
   uint8_t is_tied;             /* as in struct search_result */
   uint8_t is_sorted;           /* its store has STORE_DEFERS */
   uint8_t is_migrating;        /* search_is_migrating() */
@@ -71,7 +71,7 @@ enum status_flag {
 /* The coordinator's instructions for one round. */
 struct round_orders {
   bool begins_level; /* after storing what has arrived, the next level begins */
-  bool resolves;     /* with what has arrived, all candidates of the level are there */
+  bool resolves;     /* what has arrived completes the candidates of the level */
   bool expands;      /* otherwise nothing is fired */
   bool collects;     /* unref messages are sent */
   uint64_t visits;   /* the most expansions by all partitions together */
@@ -82,7 +82,7 @@ struct round_orders {
 struct team_progress {
   uint64_t box_bytes; /* bytes of a box */
   uint64_t window;    /* size of the ring of waiters, a power of two; 0: no state waits */
-  uint64_t levels;    /* that have begun; rows in boxes are of this depth */
+  uint64_t levels;    /* levels that have begun; rows in boxes are of this depth */
   uint64_t next_cycle_check; /* the next cycle check is due at this many states */
   uint64_t peak_stored, peak_open, peak_nodes;
   struct search_parallel stats;
@@ -101,11 +101,11 @@ struct team {
   bool stop;        /* all ranks agree that the search ends */
   bool is_sweeping; /* the boxes hold OWCTY's rows, which are not saved */
   bool finds_cycles, keeps_nodes, is_packed;
-  uint64_t share;      /* of the budget, for each partition */
-  uint64_t host_bytes; /* that the budget has been charged for other ranks */
+  uint64_t share;      /* each partition's share of the budget */
+  uint64_t host_bytes; /* what the budget has been charged for other ranks */
   uint64_t *level_end; /* by level: the sum of status.level_end */
   uint64_t n_ends, ends_capacity;
-  uint64_t *mask;     /* of the bits of a row that decide its owner; NULL: all do */
+  uint64_t *mask;     /* the bits of a row that decide its owner; NULL: all do */
   uint8_t *summaries; /* the block of each partition in which the visitor collects its data */
   void *reports;      /* for statistics.c */
   uint64_t cycles;    /* accepting cycles found */
@@ -131,9 +131,9 @@ struct inbox {
  * a ring. */
 struct waiter {
   uint64_t number;
-  uint64_t ref;                   /* in the store, or its node */
+  uint64_t ref;                   /* its reference in the store, or its node */
   uint64_t sent;                  /* reducer_bit() of the successors that were sent so far */
-  uint32_t length;                /* of its copy, which follows if it was reduced */
+  uint32_t length;                /* the length of its copy, which follows if it was reduced */
   uint8_t skipped;                /* events that were counted as skipped, at most 255 */
   uint8_t outcome : 4, tries : 4; /* enum por_outcome; reduced sets sent so far */
   uint8_t n_migrations;           /* `ref` is valid until the next migration */
@@ -144,13 +144,12 @@ struct waiter {
 struct partition_progress {
   uint64_t taken, level_end; /* states expanded so far, and by the end of the level */
   uint64_t rows;             /* sent in the last round */
-  uint64_t unrefs;           /* likewise */
+  uint64_t unrefs;           /* unrefs sent in the last round */
   /* Tickets: `head` is the oldest waiter, and `tail` the next to be issued. All rows were sent
    * for the tickets below shipped[0] now, below shipped[1] at the end of the last round, and
    * below shipped[2] a round earlier. */
   uint64_t head, tail, shipped[3];
-  uint64_t capacity,
-      max_capacity;       /* of the cache: its share of size=, and what memory allows */
+  uint64_t capacity, max_capacity; /* the cache's share of size=, and what memory allows */
   struct ts_event rest;   /* the next event of waiter `head`, while it is fired again */
   uint32_t nth, rest_nth; /* successors so far of the current state, and of that waiter */
   uint32_t sent;          /* rows of `fired` that were already sent */
@@ -177,7 +176,7 @@ struct partition {
   struct outbox *out;         /* by partition */
   struct inbox *in;           /* in the same block, like the next array and arrived.encoded */
   uint32_t *opened, n_opened; /* the partitions whose boxes were opened in this round */
-  bool encodes;               /* those boxes hold encoded states */
+  bool encodes;               /* the opened boxes hold encoded states */
   bool has_uncovered;         /* its codec has observed a state that it cannot encode */
   struct pack *pack;          /* if rows travel packed */
   struct parent_log parent_log;

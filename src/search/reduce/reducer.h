@@ -17,7 +17,7 @@ enum por_outcome {
 
 struct reducer {
   const struct reduction_kind *kind, *secondary_kind;
-  struct reduction *reduction; /* or NULL */
+  struct reduction *reduction; /* may be NULL */
   struct reduction *secondary; /* applied to what partial order reduction leaves; or NULL */
   bool sorts_events;           /* events must be sorted by the rank of their actions */
   bool reports_fired;          /* a reduction needs to see the fired rows */

@@ -19,10 +19,10 @@ struct pile_segment {
 };
 
 struct pile {
-  uint8_t *top, *base, *end; /* of the current segment */
+  uint8_t *top, *base, *end; /* positions in the current segment */
   uint32_t current, n;
   struct pile_segment *segment;
-  uint32_t capacity; /* of the array `segment` */
+  uint32_t capacity; /* the capacity of the array `segment` */
   struct budget *budget;
 };
 

@@ -34,15 +34,15 @@ struct stack_config {
 struct stack {
   struct stack_config config;
   size_t record_bytes;              /* bytes of the largest record */
-  uint32_t words;                   /* of a row */
+  uint32_t words;                   /* the length of a row */
   uint32_t action_bytes, no_action; /* size of a stored action; the stored form of TS_NONE */
   uint32_t reduced_bit; /* the bit above the action: the parent's expansion was reduced */
   struct pile pile;
-  uint64_t frames; /* on the pile, the root's included */
+  uint64_t frames; /* the frames on the pile, the root's included */
   /* The state pushed last, and the anchor. The root's state is all zeros and has length 0. */
   uint8_t *row, *anchor;
   uint32_t length, anchor_length;
-  uint64_t ref, anchor_ref; /* their refs, with keeps_refs */
+  uint64_t ref, anchor_ref; /* the refs of `row` and `anchor`, with keeps_refs */
   bool anchored;            /* the top frame's state is the anchor */
 };
 

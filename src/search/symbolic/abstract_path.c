@@ -9,7 +9,7 @@
 #include <assert.h>
 
 enum {
-  MAX_ANSWERS = 64, /* of one guess */
+  MAX_ANSWERS = 64, /* the most answers that one guess may have */
   /* Of all guesses of a path. This also ends a loop that would count within a range forever. */
   MAX_COMBINATIONS = 1 << 16
 };

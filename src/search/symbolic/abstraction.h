@@ -50,7 +50,7 @@ struct interval {
 
 struct abstract_counter {
   bool needs_values;        /* it is to be exact */
-  uint32_t n_cuts, n_found; /* in effect; with the new ones */
+  uint32_t n_cuts, n_found; /* the cuts in effect; those and the new ones */
   int32_t cut[ABSTRACTION_CUTS];
 };
 
@@ -63,14 +63,14 @@ enum buffer_kept {
 struct abstract_buffer {
   const struct ts_channel *channel;
   enum buffer_kept kept, needed;
-  uint32_t n_messages, n_found; /* in effect; with the new ones */
+  uint32_t n_messages, n_found; /* the messages in effect; those and the new ones */
   int32_t *message;
 };
 
 struct abstract_cell {
   struct abstract_counter *counter; /* NULL unless it has been abstract as one */
-  struct abstract_buffer *buffer;   /* of which it is a part; or NULL */
-  uint32_t field, position;         /* in that; the length has the field TS_NONE */
+  struct abstract_buffer *buffer;   /* the buffer of which it is a part; or NULL */
+  uint32_t field, position; /* its place in `buffer`; the length has the field TS_NONE */
   bool is_abstract;
 };
 
@@ -80,12 +80,12 @@ struct abstraction {
   struct arena *arena;
   struct abstract_cell *cell;
   struct abstract_buffer *buffer; /* by channel of the notes */
-  uint32_t n_counters, n_buffers; /* that are abstract */
+  uint32_t n_counters, n_buffers; /* the counters and buffers that are abstract */
   bool is_stale, has_new_cuts;
 };
 
 struct precision {
-  enum buffer_kept kept; /* at least, by each buffer */
+  enum buffer_kept kept; /* what each buffer keeps at least */
   uint32_t values;       /* a counter with fewer stays exact */
 };
 

@@ -141,7 +141,7 @@ static dd load_node(struct archive *a, enum dd_kind kind) {
 struct loading {
   struct archive *archive;
   enum dd_kind kind;
-  uint32_t end; /* of the numbers */
+  uint32_t end; /* bounds the numbers of nodes */
   uint64_t at;  /* the next node's word, at which a repeated step goes on */
 };
 

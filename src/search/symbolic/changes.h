@@ -24,14 +24,14 @@ struct change_graph {
   struct pair_map vertices; /* by level and value */
   struct pair_map known;    /* has the level and the values of each change */
   uint32_t *component;      /* by vertex; no change leads to a higher one */
-  uint32_t stamp;           /* of its entries in the cache */
+  uint32_t stamp;           /* marks its entries in the cache */
 };
 
 /* How the components of all cells differ between a state and a later one. */
 enum changes_course {
   CHANGES_STAY,
   CHANGES_DESCEND,   /* some cell has had a one-way change */
-  CHANGES_IMPOSSIBLE /* for a path of the steps that were found */
+  CHANGES_IMPOSSIBLE /* no path of the steps that were found has this course */
 };
 
 /* Within a step, but it makes no nodes. Neither diagram may be empty. */

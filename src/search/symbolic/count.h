@@ -10,10 +10,10 @@ struct count {
   uint32_t *width;  /* by level: gets its number of nodes; or NULL */
   /* The result. */
   uint64_t states; /* UINT64_MAX if they are more */
-  double log2;     /* of the states, or 0 */
+  double log2;     /* the logarithm of the number of states, or 0 */
   uint32_t nodes;
   char *digits; /* decimal; in the budget until count_free(), or the next count */
-  size_t bytes; /* of those */
+  size_t bytes; /* the size of `digits` */
 };
 
 /* Within a step. False, with the last result kept, if memory ran out. */

@@ -7,9 +7,9 @@
 #include <string.h>
 
 enum {
-  STEPS_PER_WORK = 24, /* of the loops here, which seldom miss the processor's cache */
+  STEPS_PER_WORK = 24, /* iterations of the loops here, which seldom miss the CPU's cache */
   NODE_STEPS = 4,
-  MAX_EDGES = 1 << 26 /* of a layer */
+  MAX_EDGES = 1 << 26 /* the most edges in a layer */
 };
 
 static uint32_t *reserve_words(struct diagrams *d, struct layer_words *w, uint64_t n) {

@@ -28,7 +28,7 @@ struct oracle {
   struct {
     uint32_t *at;
     uint32_t n, capacity;
-  } step; /* of these */
+  } step; /* the steps of `path` */
 };
 
 enum oracle_extent { ORACLE_BOUNDED, ORACLE_UNTIL_FAULT };
@@ -36,7 +36,7 @@ enum oracle_extent { ORACLE_BOUNDED, ORACLE_UNTIL_FAULT };
 /* What the events of a state have shown. */
 struct oracle_findings {
   bool has_fault, needs_layout; /* the latter: a fault that a larger layout would avoid */
-  bool meets_limit;             /* of the compiled code */
+  bool meets_limit;             /* the compiled code has met one of its limits */
   bool is_deadlock, violates;   /* the latter: some property */
   bool is_partial;              /* the state has more events than were listed */
 };

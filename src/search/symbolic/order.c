@@ -12,7 +12,7 @@
 #include <string.h>
 
 enum {
-  MAX_WORK = 30000000, /* of each method: some hundredths of a second */
+  MAX_WORK = 30000000, /* for each method: some hundredths of a second */
   FORCE_ROUNDS = 60,
   SIFT_ROUNDS = 12
 };

@@ -20,16 +20,16 @@ struct pair_sets {
   uint32_t n;           /* states of the claim */
   dd *enabling;         /* by edge of the claim: the states that enable it */
   dd *failing;          /* the pairs that are errors, or whose step is one */
-  dd *reached;          /* from the initial pair */
+  dd *reached;          /* the pairs reached from the initial one */
   uint32_t n_movers;    /* components to be fair to, or 0 */
   dd *enabled;          /* by component: the states in which it can move */
   dd *looping, *merged; /* private */
 };
 
-struct demand { /* on a step */
+struct demand { /* what a step must satisfy */
   uint64_t marks;
-  uint32_t mover;   /* or TS_NONE */
-  bool skips_loops; /* of the claim */
+  uint32_t mover;   /* TS_NONE: any process */
+  bool skips_loops; /* the claim must change its state */
 };
 
 #define ANY_STEP ((struct demand){0, TS_NONE, false})

@@ -14,7 +14,7 @@ struct product_progress {
   dd *reached;    /* some reachable pairs */
   dd *expanded;   /* some of these, all of whose successors are among them */
   dd *candidates; /* have all fair accepting cycles */
-  struct one_way *one_way; /* that of a component of the claim is at its first state */
+  struct one_way *one_way; /* by state of the claim; a component uses that of its first state */
 };
 
 struct products { /* all zero: empty */

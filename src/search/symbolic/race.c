@@ -16,7 +16,7 @@
 #include <string.h>
 
 enum {
-  SHRINKING_PART = 4,     /* of the race's memory must be freed by shrinking */
+  SHRINKING_PART = 4,     /* shrinking must free this part of the race's memory */
   STALL_COLLECTIONS = 512 /* see detect_stall() */
 };
 

@@ -122,7 +122,7 @@ bool ranking_should_give_up(const struct racer *x) {
 struct standings {
   const struct racer *favourite, *next;
   const struct racer *forced_winner; /* chosen by a test; or NULL */
-  bool has_cores, has_memory;        /* for spare steps */
+  bool has_cores, has_memory;        /* there are enough of them for spare steps */
   bool is_clearing; /* some racer is leaving, and no step may begin before it has */
 };
 

@@ -20,7 +20,7 @@ struct growth {
   dd source, relation;
   int32_t source_value;
   uint32_t source_level;
-  bool is_first; /* for this value */
+  bool is_first; /* it is the first growth for this value */
 };
 
 struct saturation {

@@ -19,12 +19,12 @@
 
 enum {
   MAX_BLOCK = 32,
-  MAX_EXTENSION = 6, /* of the work, which is multiplied by the gain so far */
+  MAX_EXTENSION = 6, /* the work is multiplied by the gain so far, up to this factor */
   /* A block turns back once the cost exceeds the least by this part, or by that of so many
    * average levels for each of its own. */
   SLACK_PART = 5,
   SLACK_LEVELS = 20,
-  BASE_PART = 9, /* of the mean load is added to each */
+  BASE_PART = 9, /* this part of the mean load is added to each load */
   ITEMS_PER_WORK = 32
 };
 /* A block moves only to save this much of its own cost: a partial set says too little for less.
@@ -33,8 +33,8 @@ static const double MIN_SAVING = 0.5;
 static const double MIN_ROUND_GAIN = 1.05;
 
 struct load {
-  double over, under; /* of a level that the block has passed downwards, and upwards */
-  double gap;         /* of the block, if that is just above the level */
+  double over, under; /* a level's load once the block has passed it downwards, and upwards */
+  double gap;         /* the block's load, if the block is just above the level */
 };
 
 struct candidate {
@@ -50,7 +50,7 @@ struct sifter {
   uint32_t *level; /* by cell */
   struct load *load;
   double base_load, cost;
-  uint32_t top, height; /* of the block */
+  uint32_t top, height; /* the block's first level, and its number of levels */
   uint64_t until;
 };
 

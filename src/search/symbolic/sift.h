@@ -11,7 +11,7 @@ struct sifting {
   const struct supports *supports;
   const uint32_t *cell; /* by level */
   dd set;
-  uint64_t work; /* to spend; a few times as much while it gains */
+  uint64_t work; /* the work to spend; a few times as much while it gains */
   bool shuffles; /* for tests: cells also move at random */
   /* The result. */
   struct layers layers; /* the set in its new order; the caller frees them in any case */

@@ -24,10 +24,10 @@ struct space {
   struct route route;
   struct oracle oracle;
   struct graph graph;       /* for the late questions */
-  struct products products; /* of the claims that are in work */
-  dd failing;               /* the states that violate one of these */
+  struct products products; /* the progress on the claims that are in work */
+  dd failing;               /* the states that violate one of the claims in `products` */
   dd reached, deadlocks;    /* as of the last space_count() and space_conclude() */
-  struct count count;       /* of `reached` */
+  struct count count;       /* the size of `reached` */
   uint64_t n_deadlocks, until;
   bool is_audited; /* its complete set has passed the audit, or needs none */
   int32_t *state;  /* scratch */

@@ -34,7 +34,7 @@ enum racer_state {
   RACER_PRESENTING, /* has its set examined, which may answer questions (agenda.h) */
   RACER_WON,        /* answers the late questions (answering.h) */
   RACER_COPYING,    /* rebuilds the winner's set in a space of its own */
-  RACER_HELPING,    /* answers late questions there */
+  RACER_HELPING,    /* answers late questions in its copy of the winner's set */
   RACER_WAITING,    /* has nothing to abstract; it is NEW after the next exact step */
   RACER_YIELDED,    /* lacks memory; it is NEW once the exact racers have given up */
   RACER_LEAVING     /* abandons its step, and closes its space */
@@ -43,7 +43,7 @@ enum racer_state {
 enum racer_step {
   STEP_NONE,
   STEP_RUNNING, /* it has a core */
-  STEP_PARKED   /* its thread waits for one, within a poll */
+  STEP_PARKED   /* its thread waits for a core, within a poll */
 };
 
 struct rank { /* a racer's claim to a core (ranking.h); the lower, the better */
@@ -58,7 +58,7 @@ struct rank { /* a racer's claim to a core (ranking.h); the lower, the better */
     RANK_SUSPENDED, /* a spare step for which there is no longer a core or memory */
     RANK_NONE
   } class;
-  double due; /* within its class */
+  double due; /* orders the claims within a class */
 };
 
 struct racer {
@@ -68,11 +68,11 @@ struct racer {
   enum racer_step step;
   struct rank rank;
   bool resumes;        /* it has yet to load its snapshot (saving.h) */
-  bool saves;          /* it is leaving, and first renews that */
-  bool was_presenting; /* when it was asked to */
-  bool is_spare;       /* its step began with that rank */
+  bool saves;          /* it is leaving, and first renews its snapshot */
+  bool was_presenting; /* it was presenting when it was asked to leave */
+  bool is_spare;       /* its step began with RANK_SPARE */
   uint32_t question;   /* the late one that it is working on; or TS_NONE */
-  uint64_t work;       /* in all its spaces */
+  uint64_t work;       /* the sum over all its spaces */
   uint64_t time;       /* the work of the longest chain of steps that leads to its own */
   double cpu;          /* seconds */
   struct {
@@ -80,32 +80,32 @@ struct racer {
     uint32_t n;
     double score[64]; /* by lap: the logarithm of its states */
   } laps;
-  struct space *space; /* or NULL; what it points to is the owner's */
+  struct space *space; /* may be NULL; what it points to is the owner's */
   atomic_bool stop;    /* has its step end even before the next poll */
   /* The owner's. */
   struct arena *arena;      /* for what outlives its spaces, such as orders and answers */
   struct supports supports; /* with its own `is_variable`, which its paths correct */
   const uint32_t *cell;     /* by level, in its latest space */
   uint32_t n_levels;
-  uint32_t n_labels; /* of its snapshot, whose questions may have needed more; or 0 */
+  uint32_t n_labels; /* its snapshot's labels, whose questions may have needed more; or 0 */
   bool is_unlocked;
   uint64_t postponed_at; /* the work at which it gives up its late question */
   struct {
     uint64_t charged;   /* the work that `work` includes */
     uint64_t counted;   /* the work at the last count; or 0 */
-    bool is_complete;   /* at that count; changed only under the lock */
-    bool had_won;       /* before it was resumed */
-    double shrunk_log2; /* of its states, when its diagrams last shrank */
+    bool is_complete;   /* as of the last count; changed only under the lock */
+    bool had_won;       /* it had won before it was resumed */
+    double shrunk_log2; /* the logarithm of its states when its diagrams last shrank */
     uint32_t n_reorderings;
     struct {
       uint64_t work;
       double log2;
-    } grown; /* when it last found new states */
+    } grown; /* the figures when it last found new states */
     struct {
       uint64_t work, nodes, failures;
       double log2;
-    } sifted; /* after the last time */
-  } run;      /* since it opened its space */
+    } sifted; /* the figures after the last sifting */
+  } run;      /* what has happened since it opened its space */
 };
 
 enum { COARSE_STAGES = 4 };
@@ -113,7 +113,7 @@ enum { COARSE_STAGES = 4 };
 struct coarse { /* what else the coarse racer has (coarse.h) */
   /* Its owner's, who changes these two only under the lock. */
   struct abstraction *abstraction; /* NULL before its first step */
-  double log2;                     /* of the most states that it has found */
+  double log2;                     /* the logarithm of the most states that it has found */
   /* Its owner's. */
   bool *holds; /* by question: in the states that were last examined */
   uint32_t stage;
@@ -143,14 +143,14 @@ struct race {
   struct symbolic_report report;
   struct symbolic_answer *answer;
   uint64_t *path_capacity; /* by question */
-  bool *is_proved;         /* likewise; the examiner's */
+  bool *is_proved;         /* by question: no state violates it; the examiner's */
   struct racer racer[RACERS];
   struct coarse coarse;
   struct supports supports; /* only `is_variable` changes, at a restart */
   const uint32_t *shortest; /* as in struct orders */
   /* Until there is a winner, only this racer gives answers. It is that for one step. */
   struct racer *examiner;
-  struct racer *best;          /* whose space has the states of the report; or NULL */
+  struct racer *best;          /* the racer whose space has the states of the report; or NULL */
   struct racer *winner;        /* its set is complete and audited, and outlives the race */
   enum symbolic_end exact_end; /* why the exact racers have given up, if they have */
   uint64_t lap;                /* the longest so far, in work */
@@ -162,7 +162,7 @@ struct race {
     uint64_t work_limit; /* the work of a turn of the winner */
     uint32_t turn;       /* the question of its last one */
     enum { COPY_NONE, COPY_MADE, COPY_GONE } stage;
-    struct layers copy; /* of its set; constant while it is COPY_MADE */
+    struct layers copy; /* the winner's set; constant while `stage` is COPY_MADE */
   } late;
 };
 

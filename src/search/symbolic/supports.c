@@ -20,10 +20,10 @@ enum {
   MAX_WORK = 3000000,
   MIN_WORK = 100000,
   PATH_WORK = 8,
-  FIRST_LENGTH = 200, /* of a walk; it doubles from walk to walk, up to LENGTHS times */
+  FIRST_LENGTH = 200, /* the length of the first walk; it doubles up to LENGTHS times */
   LENGTHS = 7,
   PATIENCE = 40, /* blocked paths per process, after which a walk tries `timeout`, then ends */
-  WEIGHT = 64    /* of a step that has a single support */
+  WEIGHT = 64    /* the weight of a step that has a single support */
 };
 
 struct walker {

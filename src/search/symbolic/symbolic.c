@@ -40,11 +40,11 @@ struct symbolic {
     bool (*goes_on)(void *);
     void *context;
     double seconds, called;
-  } waiter; /* of an inline engine, within symbolic_wait() */
+  } waiter; /* what an inline engine calls within symbolic_wait() */
   /* Under the race's lock. */
   bool is_awaited;
-  uint32_t n_seen;     /* of count_news(), those that have been reported */
-  uint32_t n_measured; /* likewise, at the last look at the resident memory */
+  uint32_t n_seen;     /* count_news() at the last report */
+  uint32_t n_measured; /* count_news() at the last look at the resident memory */
   uint64_t until;      /* the work at which it pauses */
   double clocked;      /* the time up to which the statistics have its seconds */
 };

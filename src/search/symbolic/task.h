@@ -16,9 +16,9 @@ struct symbolic_question {
     /* The others are *late*: they need all states, and none of those may have an error. */
     SYMBOLIC_CLAIM,      /* it accepts no fair run and has no error; it has no variables */
     SYMBOLIC_CONDITIONS, /* `condition` and those that follow it hold in all states */
-    SYMBOLIC_MAXIMUM,    /* of the sum that is the subject of `condition` */
+    SYMBOLIC_MAXIMUM,    /* the maximum of the sum that is the subject of `condition` */
     SYMBOLIC_STATES,
-    SYMBOLIC_EVENTS /* of a static stepper */
+    SYMBOLIC_EVENTS /* the number of events; needs a static stepper */
   } kind;
   const struct claim *claim;
   /* The caller may replace it at any time by another with the same answer. */
@@ -51,7 +51,7 @@ struct symbolic_options {
   uint64_t max_bytes;
   uint32_t order;          /* 1 + the only variable order to try; 0: they race */
   uint32_t winner;         /* for tests: 1 + the only racer to answer while it can; or 0 */
-  size_t stack_bytes;      /* that the model's code needs */
+  size_t stack_bytes;      /* the stack that the model's code needs */
   struct profile *profile; /* gets random states at the end; or NULL */
   /* NULL, or SYMBOLIC_SNAPSHOTS of an earlier run, which may be empty. It goes on from those
    * with the same model and `identity`. It frees those that it no longer needs, or cannot
@@ -78,16 +78,16 @@ enum symbolic_end {
   SYMBOLIC_POOR, /* it makes poor progress, or an error is a limit of the compiled model */
   SYMBOLIC_EXCEEDS_CELLS, /* a state of the compiled model does */
   SYMBOLIC_NO_MEMORY,
-  SYMBOLIC_TOO_WIDE, /* too many cells, or values of one */
+  SYMBOLIC_TOO_WIDE, /* too many cells, or too many values of one cell */
   SYMBOLIC_STOPPED,
   SYMBOLIC_NEEDS_LAYOUT, /* more process slots, or wider counters */
-  SYMBOLIC_DISAGREES     /* with the compiled model */
+  SYMBOLIC_DISAGREES     /* the engine disagrees with the compiled model */
 };
 
 struct symbolic_answer {
   enum symbolic_verdict {
     SYMBOLIC_OPEN,
-    SYMBOLIC_HOLDS, /* or it has a number */
+    SYMBOLIC_HOLDS, /* also if the answer is a number */
     SYMBOLIC_FAILS,
     SYMBOLIC_DECLINED /* it is left to the explicit engine, or was withdrawn */
   } verdict;
@@ -99,7 +99,7 @@ struct symbolic_answer {
   bool is_shortest, is_of_product;
   uint32_t *failed, n_failed; /* the positions of conditions */
   int64_t maximum;
-  const char *digits;            /* of a count */
+  const char *digits;            /* a count, in decimal */
   struct symbolic_report *proof; /* the coarse run by which it holds; or NULL */
 };
 
@@ -107,15 +107,15 @@ struct symbolic_report {
   enum symbolic_end end;
   const struct symbolic_answer *answer; /* by question */
   uint32_t *queue, n_answered;          /* the questions, in the order of their answers */
-  struct search_stats stats;            /* of the states that are known to be reachable */
-  const char *digits;                   /* their number; or NULL */
+  struct search_stats stats;            /* counts the states that are known to be reachable */
+  const char *digits; /* the number of reachable states, in decimal; or NULL */
   const uint8_t
       *reached; /* by statement, once all states are known and have no error; or NULL */
-  const uint8_t *endless; /* likewise, as far as the audit has seen */
+  const uint8_t *endless; /* by statement, as far as the audit has seen; or NULL */
   struct samples
       *samples;          /* for an audit of the model's reductions; the caller may take them */
   uint64_t audited;      /* states */
-  const char *complaint; /* after SYMBOLIC_DISAGREES */
+  const char *complaint; /* set with SYMBOLIC_DISAGREES */
   uint64_t work; /* a measure of time: steps that run side by side count as the longest one */
   /* Unless this is NULL, the other members describe the abstract states of a coarse run. */
   const struct search_abstracted *abstracted;
@@ -123,7 +123,7 @@ struct symbolic_report {
   uint32_t n_proofs;
   /* The first of these that has proved safety, except that it may have deadlocks; or NULL. */
   struct symbolic_report *faultless;
-  bool lacked_memory;           /* it has declined a question for that reason */
+  bool lacked_memory;           /* it has declined a question for lack of memory */
   bool lacks_snapshot;          /* memory was too short for one when all were last renewed */
   const char *coarse_complaint; /* why one has failed its audit; or NULL */
 };

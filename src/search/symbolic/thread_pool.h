@@ -14,17 +14,17 @@
 
 struct pool_worker {
   struct thread_pool *pool;
-  struct racer *racer; /* whose step it has; NULL if it is idle */
+  struct racer *racer; /* the racer whose step it runs; NULL if it is idle */
   pthread_t thread;
   pthread_cond_t has_core;
-  uint64_t time; /* of the racer, at the end of its last step */
+  uint64_t time; /* the racer's `time` at the end of this worker's last step */
   double cpu;    /* its thread's seconds that the racers have been charged */
 };
 
 struct thread_pool {
   /* Set before thread_pool_open(). */
   struct race *race;
-  size_t stack_bytes; /* of each thread */
+  size_t stack_bytes; /* for each thread */
   /* Called at each poll and after each step. False holds the race. */
   bool (*goes_on)(void *context);
   void *context;
@@ -34,7 +34,7 @@ struct thread_pool {
   bool is_closed;
   uint32_t n_running; /* steps */
   uint32_t n_workers, max_workers;
-  uint32_t n_stacks; /* that the budget has been charged */
+  uint32_t n_stacks; /* stacks that the budget has been charged for */
   struct pool_worker worker[RACERS];
 };
 

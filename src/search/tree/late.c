@@ -28,7 +28,7 @@ struct conversion {
   uint64_t n, head;       /* the number of states; the first open one */
   uint64_t *mark;         /* bit set: closed ancestors of open states */
   uint8_t *share;         /* [state], or NULL if the strategy uses no shares */
-  struct node_list nodes; /* of the marked and the open states, by state number */
+  struct node_list nodes; /* the nodes of the marked and the open states, by state number */
   uint64_t n_closed;      /* how many of these nodes are closed */
   uint64_t at, rank;      /* `rank` marked states precede state `at` */
   uint8_t *row, *parent;

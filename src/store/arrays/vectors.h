@@ -24,7 +24,7 @@ struct vectors {
   uint8_t distance; /* size of a distance: 2 or 4 */
   uint64_t n;
   uint64_t end;            /* first unused item of `data` */
-  uint8_t *at;             /* its address */
+  uint8_t *at;             /* the address of item `end` */
   uint64_t left;           /* items from there to the end of the segment */
   uint8_t *block_offsets;  /* the item of `offsets` for the block being filled */
   struct segments data;    /* items are states if `fixed`, otherwise bytes */

@@ -19,7 +19,7 @@
 struct index;
 
 struct back {
-  const struct ts *ts; /* to fire events again; NULL: all states are kept in full */
+  const struct ts *ts; /* fires events again; NULL: all states are kept in full */
   struct budget *budget;
   struct pack *pack;
   struct events events;
@@ -29,7 +29,7 @@ struct back {
   uint64_t window_from;  /* id of the window's item 0 */
   uint64_t window_first; /* first id still in the window; UINT64_MAX: there is no window */
   uint64_t work_bytes;   /* taken by all workers for reconstruction */
-  uint64_t fired;        /* events fired or undone for it */
+  uint64_t fired;        /* events fired or undone for reconstruction */
   uint64_t anchor_gap;   /* events from one anchor to the next; 0: no anchors */
   /* What choices.h needs to distinguish the outcomes of an action. If `hash` is NULL, backedges
    * record the exact choice instead. */

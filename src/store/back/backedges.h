@@ -37,10 +37,10 @@ struct backedges_block {
 struct backedges {
   struct budget *budget;
   struct backedges_block *block;
-  uint64_t capacity; /* of the array `block` */
+  uint64_t capacity; /* the capacity of the array `block` */
   uint64_t n;        /* states */
   uint64_t whole;    /* states kept in full */
-  uint64_t bytes;    /* of the blocks' entries */
+  uint64_t bytes;    /* the size of the blocks' entries */
 };
 
 struct backedge {

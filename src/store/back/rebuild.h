@@ -16,7 +16,7 @@ struct rebuild_node {
   uint64_t state;
   uint32_t parent;       /* a node; REBUILD_NONE: the state is known */
   uint32_t heavy, light; /* the child with the most requested nodes; a list of the others */
-  uint32_t next;         /* in that list */
+  uint32_t next;         /* the next node in its parent's `light` list */
   uint32_t requested;    /* requested nodes in this subtree */
   uint32_t request;      /* the list of requests for this state */
   uint32_t event;        /* the event that leads here from the parent */
@@ -47,7 +47,7 @@ struct rebuild {
   uint32_t *first; /* [request_capacity]: the first node of each path that was added */
   uint64_t n_paths;
   uint64_t *path; /* [capacity]: the states on the path of rebuild_state() */
-  uint8_t *rows;  /* REBUILD_ROWS of them */
+  uint8_t *rows;  /* REBUILD_ROWS rows */
   uint8_t *row[REBUILD_ROWS];
   uint32_t length[REBUILD_ROWS];
   struct rebuild_cache cache;

@@ -24,7 +24,7 @@ struct bits_table {
   uint64_t *word;
   uint64_t bits, lines; /* size of the whole table, in bits and in cache lines */
   uint64_t allocated;   /* lines allocated so far; the rest are allocated on demand */
-  size_t bytes;         /* of the allocated lines */
+  size_t bytes;         /* the size of the allocated lines */
   uint32_t k;           /* bits set for each state */
   /* States stored, and bits set. */
   uint64_t states, ones;

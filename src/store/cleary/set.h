@@ -25,7 +25,7 @@ struct cleary_layout {
 struct cleary {
   uint8_t *memory;
   struct cleary_layout layout;
-  uint32_t total_bits; /* of `order` */
+  uint32_t total_bits; /* the width of `order` */
   uint32_t extra_bits;
   uint64_t entries; /* including the overflow list */
   /* The number of entries at which the table grows. */

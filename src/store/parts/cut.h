@@ -29,7 +29,7 @@ struct cut_piece {
   uint64_t mask;
   uint32_t leaf;
   uint16_t word;
-  uint16_t shift; /* their offset in the leaf */
+  uint16_t shift; /* the offset of the bits in the leaf */
 };
 
 struct cut {

@@ -35,15 +35,15 @@ struct parts {
   struct budget *budget;
   struct pack *pack;
   struct cut cut;
-  uint32_t bits;              /* of a packed state, including its length */
+  uint32_t bits;              /* the width of a packed state, including its length */
   uint32_t leaves, positions; /* leaves are numbered first, and children before parents */
   uint32_t tops;
   struct parts_position *position;
   uint32_t *top;           /* [tops]: the position of each top */
   struct parts_span *span; /* [tops] */
   void *block;
-  size_t size;         /* of the block */
-  uint64_t work_bytes; /* of all workers */
+  size_t size;         /* the size of `block` */
+  uint64_t work_bytes; /* the memory of all workers */
 };
 
 /* Per-worker data. For the current batch, `key` has a column of PARTS_BATCH values per leaf,
@@ -60,7 +60,7 @@ struct parts_work {
   uint32_t *down;    /* [positions]: the numbers of one state's parts */
   uint64_t *leaf;    /* [leaves]: the leaves of one state */
   void *block;
-  size_t size; /* of the block */
+  size_t size; /* the size of `block` */
 };
 
 /* False if the budget is exhausted; there is then nothing to close. */

@@ -44,7 +44,7 @@ struct relative {
   uint64_t *from, *tuple, *stored, *differs;
   uint8_t *width;
   void *block;
-  size_t size; /* of the block */
+  size_t size; /* the size of `block` */
 };
 
 /* The struct must be zeroed. False if the budget is exhausted; there is then nothing to

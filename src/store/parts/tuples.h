@@ -21,8 +21,8 @@
 
 struct tuples_epoch {
   uint64_t first;  /* id of its first tuple */
-  uint64_t offset; /* of that tuple in the data */
-  uint32_t bytes;  /* of each tuple */
+  uint64_t offset; /* where its first tuple begins in the data */
+  uint32_t bytes;  /* the size of each tuple */
 };
 
 struct tuples_field {
@@ -43,9 +43,9 @@ struct tuples {
   uint8_t *width; /* bits of each field, by epoch; at most 32 */
   uint32_t epochs, epoch_capacity;
   struct tuples_epoch last;   /* a copy of the last epoch */
-  struct tuples_field *field; /* of the last epoch */
-  struct tuples_ones *ones;   /* their masks, for tuples of at most TUPLES_PAIR words */
-  uint32_t words;             /* of a working tuple */
+  struct tuples_field *field; /* the fields of the last epoch */
+  struct tuples_ones *ones;   /* the fields' masks, for tuples of at most TUPLES_PAIR words */
+  uint32_t words;             /* the length of a working tuple */
   uint64_t mask;              /* the used bits of its last word */
 };
 

@@ -13,10 +13,10 @@
 #include "base/budget.h"
 
 struct vary_unit {
-  uint32_t offset, bytes; /* in a row */
+  uint32_t offset, bytes; /* its place in a row */
   uint32_t component;
   uint32_t mask; /* the bits that its values need */
-  bool varies;   /* in the sample */
+  bool varies;   /* it varies in the sample */
 };
 
 struct vary {

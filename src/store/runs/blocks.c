@@ -10,10 +10,10 @@
 enum {
   ENTRY_EXTRA = 64,      /* bounds what an entry takes besides its key */
   MIN_COMPRESSED = 1024, /* a shorter body is not worth the compressor's fixed cost */
-  WINDOW_LOG = 15,       /* these two bound the compressor's memory, whatever the body's size */
+  WINDOW_LOG = 15,       /* with HASH_LOG, bounds the compressor's memory for any body */
   HASH_LOG = 12,
   HEADER_COST = 300,
-  BYTE_COST = 2 /* to decompress and scan */
+  BYTE_COST = 2 /* the cost of decompressing and scanning a byte */
 };
 
 /* Bounds what both contexts allocate. Zstandard 1.4.0 takes up to 405 KiB, and 1.5.4 takes 255.

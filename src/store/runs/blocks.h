@@ -15,12 +15,12 @@
 enum { BLOCK_BYTES = 16 << 10 };
 
 struct block_header {
-  uint64_t checksum; /* of the rest of the header, the last key, and the block's place */
+  uint64_t checksum; /* covers the rest of the header, the last key, and the block's place */
   uint64_t body_checksum;
   uint32_t n; /* entries */
   uint32_t last_size;
   uint32_t key_bytes, body_bytes;
-  uint64_t stored_bytes; /* of the body; body_bytes: it is not compressed */
+  uint64_t stored_bytes; /* the body's size in the stream; body_bytes: it is not compressed */
 };
 
 /* Where a block is. The serial number tells streams apart, so that the former contents of a
@@ -38,9 +38,9 @@ struct blocks {
   uint8_t *stored;      /* one block, as in a stream */
   uint32_t max_key;     /* keys_max_bytes() */
   uint32_t body_target; /* BLOCK_BYTES, or less in tests */
-  uint64_t serial;      /* of the latest stream */
+  uint64_t serial;      /* numbers the latest stream */
   uint64_t sparseness;  /* entries of a run for each byte of its index */
-  uint64_t cost;        /* of the work so far */
+  uint64_t cost;        /* the cost of the work so far */
   bool has_failed;      /* memory or the disk has; nothing more is written, and runs may be
                            incomplete */
 };

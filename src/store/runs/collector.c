@@ -13,7 +13,7 @@
 #include <stddef.h>
 
 enum {
-  BYTES_PER_SLOT = 20, /* of the table; a record is longer, so some slots stay empty */
+  BYTES_PER_SLOT = 20, /* bytes for each slot; a record is longer, so some slots stay empty */
   TAG_BITS = 9,
   ALIGNMENT = 8,
   AHEAD = 16 /* items between a prefetch and its use */

@@ -10,7 +10,7 @@
 
 struct key_filter {
   uint64_t *word; /* NULL: there is no filter */
-  uint64_t n;     /* at most 2^32 */
+  uint64_t n;     /* words; at most 2^32 */
 };
 
 static inline uint64_t *filter_word(const struct key_filter *f, uint64_t hash) {

@@ -6,7 +6,7 @@
 
 struct key_list { /* all zero: empty */
   struct key_list_item {
-    uint32_t at, size; /* in `bytes` */
+    uint32_t at, size; /* its place in `bytes` */
   } * item;
   uint8_t *bytes;
   uint64_t n, capacity, n_bytes, byte_capacity;

@@ -15,7 +15,7 @@ struct merge {
   struct merge_source heap[MERGE_MAX_RUNS];
   uint32_t n;
   struct entry entry;
-  uint8_t *key; /* the caller's buffer for that */
+  uint8_t *key; /* the caller's buffer for the key of `entry` */
 };
 
 /* Begins with the entries of a list that have not been taken. */

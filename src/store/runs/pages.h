@@ -25,7 +25,7 @@ struct pages {
   struct disk_file file; /* its disk may lack a folder; all pages are then in memory */
   size_t page_bytes;
   uint64_t quota;      /* bytes of pages in memory, beyond which the file is used */
-  uint64_t full_quota; /* likewise, once the file cannot grow */
+  uint64_t full_quota; /* replaces `quota` once the file cannot grow */
   uint64_t in_memory;  /* bytes of those that streams have */
   struct page_list free_in_memory, free_in_file;
 };

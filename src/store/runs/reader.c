@@ -18,10 +18,10 @@ struct reader {
     READER_AT_END    /* no key is */
   } lookup;
   uint64_t rank;                  /* in a lookup: the ordinal of the current key */
-  const uint8_t *keys, *data;     /* of the next entry */
-  struct run_position begin, end; /* of the block in `body`; equal if there is none */
+  const uint8_t *keys, *data;     /* where the next entry's key and data begin */
+  struct run_position begin, end; /* delimit the block in `body`; equal if there is none */
   uint32_t key_bytes;
-  struct key last; /* of the block */
+  struct key last; /* the block's last key */
   struct entry_parents parents;
   uint8_t *body;
   uint8_t key[]; /* the current key, the last one, and the body */

@@ -23,16 +23,16 @@ struct run {
   uint64_t serial;
   uint64_t data;  /* enum entry_data */
   uint64_t n;     /* entries */
-  uint64_t taken; /* those that a merge or the queue has consumed */
+  uint64_t taken; /* entries that a merge or the queue has consumed */
   uint32_t largest_body;
   struct run_position *mark;
   uint64_t mark_capacity;
   struct key_list mark_keys; /* for each mark, the last key before it */
-  struct key_list gaps;      /* this and the next are for gaps.c */
+  struct key_list gaps;      /* this and the next member are for gaps.c */
   uint64_t gap_hits;
   struct reader *reader; /* NULL until it is read */
   size_t reader_bytes;
-  struct run *next; /* in a list, which has the shortest runs first */
+  struct run *next; /* links a list, which has the shortest runs first */
 };
 
 /* A failure here sets blocks.has_failed, as in the readers and writers. */

@@ -14,7 +14,7 @@
 enum runs_phase {
   RUNS_GATHERING,          /* a level is being expanded */
   RUNS_MERGING_STORED,     /* `sources` become `output`, which joins `stored` */
-  RUNS_MERGING_CANDIDATES, /* likewise for `candidates` */
+  RUNS_MERGING_CANDIDATES, /* `sources` become `output`, which joins `candidates` */
   RUNS_SUBTRACTING,        /* `sources` are all candidates, and `output` becomes `level` */
   RUNS_FILTERING           /* a new filter gets the states of `stored` and `level` */
 };
@@ -22,7 +22,7 @@ enum runs_phase {
 /* Shares of the memory, in bytes. */
 struct runs_quotas {
   uint64_t table, filter;
-  uint64_t gaps;   /* of each run */
+  uint64_t gaps;   /* bytes for the gaps of each run */
   uint32_t fan_in; /* runs in one merge */
 };
 
@@ -38,13 +38,13 @@ struct run_set {
   struct key_filter filter;
   struct writer writer, log_writer; /* the latter for `links` and `adopted` */
 
-  struct run *stored;     /* a list: the states of the earlier levels */
-  struct run *level;      /* those of the latest one, which are open unless taken; or NULL */
+  struct run *stored; /* a list: the states of the earlier levels */
+  struct run *level;  /* the states of the latest level, which are open unless taken; or NULL */
   struct run *adopted;    /* the open states of a migration, unsorted; or NULL */
   struct run *candidates; /* a list */
   struct run *links;      /* by the number of a state, with empty keys; or NULL */
   uint64_t n_states;
-  uint64_t n_candidates; /* in runs; duplicates count */
+  uint64_t n_candidates; /* candidates in runs; duplicates count */
   bool is_adopting;
   bool has_revisits; /* some candidate has asked for one */
 

@@ -6,7 +6,7 @@
 
 struct sort_item {
   uint64_t word;     /* scratch */
-  uint32_t at, size; /* of its key, from `base` on */
+  uint32_t at, size; /* its key's place, counted from `base` */
 };
 
 void sort_keys(struct sort_item *, size_t n, const uint8_t *base);

@@ -6,7 +6,7 @@
 
 struct writer {
   const struct blocks *blocks;
-  struct run *run;             /* for which entries are buffered, or NULL */
+  struct run *run;             /* the run for which entries are buffered, or NULL */
   uint8_t *keys, *data, *last; /* in one allocation; `last` is the latest key */
   uint32_t n, key_bytes, data_bytes, last_size;
   struct entry_parents parents;

@@ -23,11 +23,11 @@
 
 struct meter {
   uint64_t work;  /* expansions, events and steps of atomic sequences */
-  uint64_t limit; /* of that, for the current test */
+  uint64_t limit; /* the `work` at which the current test ends */
   /* The test has exceeded its limit, or has met a limit of Cairn, beyond which the model's
    * successors prove nothing. */
   bool is_stopped;
-  bool errors_are_limits; /* as the overflows of a net are */
+  bool errors_are_limits; /* model errors are limits, as the overflows of a net are */
   struct ts_batch batch;  /* only its tick is set */
 };
 
@@ -38,16 +38,16 @@ struct metered {
 
 enum {
   LIST = 8,
-  START_PART = 8,  /* of the credit, for the walk from the initial state */
-  TEST_PART = 8,   /* of the credit: one state cannot take more than its share and this */
-  EVENT_WORK = 64, /* but each of its events may take this much, so that its test can end */
+  START_PART = 8,  /* the walk from the initial state gets this part of the credit */
+  TEST_PART = 8,   /* a state can take its share and this part of the credit */
+  EVENT_WORK = 64, /* a state may also take this for each event, so that its test can end */
   SHORT_WALKS = 8,
   SHORT_STEPS = 4,  /* enough for two processes to make two steps each */
   OLD_STEPS = 16,   /* in a row, through states that are tested already, end a walk */
   PAIRS = 1 << 15,  /* counters for the pairs of a local location and another action */
-  PAIR_TESTS = 2,   /* of each */
+  PAIR_TESTS = 2,   /* the tests of each pair */
   WHOLE_FACTOR = 2, /* an audit that can become whole may take this multiple of its credit, */
-  WHOLE_WORK = 256, /* and this much for each sample */
+  WHOLE_WORK = 256, /* a whole audit may also take this much for each sample */
 };
 
 struct audit {
@@ -58,7 +58,7 @@ struct audit {
   const struct ts_facts *facts;
   struct meter meter;
   uint64_t share_ends; /* the work at which the current sample has used its share */
-  uint64_t locals_end; /* and after which the current state begins no test of a location */
+  uint64_t locals_end; /* the work after which the current state begins no test of a location */
   struct metered views[2];
   const struct ts *reduced, *full; /* metered; `full` may be NULL */
   /* The checks, each NULL if it does not apply. */
@@ -111,7 +111,7 @@ static void note_assumptions(struct audit *a) {
  * Once the meter has stopped, their lists fail as if the search had been interrupted.
  */
 
-enum { STEPS_PER_TICK = 4096 /* of a long event, as compiled models count them */ };
+enum { STEPS_PER_TICK = 4096 /* steps of a long event, as compiled models count them */ };
 
 static int32_t has_stopped(void *meter) {
   return ((const struct meter *)meter)->is_stopped;

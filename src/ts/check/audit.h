@@ -16,18 +16,17 @@ struct audit_task {
   /* The reduced model, without a quotient or a product, and the claims of its search. */
   struct commutation_subject subject;
   uint32_t n_riders; /* in subject.riders, even if the reduction need not respect them */
-  const struct ts
-      *unreduced; /* the same, if the model itself is not reduced; NULL: not at hand */
-  const struct ts_group *group;  /* that renamed the states, or NULL */
+  const struct ts *unreduced;    /* the model without reductions; NULL: not at hand */
+  const struct ts_group *group;  /* the group that renamed the states, or NULL */
   const struct samples *samples; /* NULL: only the walks from the initial states are made */
   bool is_plain;                 /* the search was not reduced, so its samples need no walks */
   bool has_sets;                 /* the search chose reduced sets */
-  bool skips_commuting;          /* it relied on ts/independence.h */
+  bool skips_commuting;          /* the search relied on ts/independence.h */
   bool is_fair;                  /* only weakly fair cycles counted */
-  bool is_complete;              /* it has ended, so its proviso must hold */
+  bool is_complete;              /* the search has ended, so its proviso must hold */
   bool errors_are_limits;        /* as in struct meter */
   bool is_error_free;            /* it says that no reachable state or event is an error */
-  bool is_deadlock_free;         /* and that none is a deadlock */
+  bool is_deadlock_free;         /* the search says that no reachable state is a deadlock */
   const uint8_t *reached;  /* by statement: it says that no others are executed; or NULL */
   uint64_t credit;         /* the work to spend, as a meter counts it */
   uint64_t stepper_credit; /* further work, for comparing `unreduced` with its interpreter */

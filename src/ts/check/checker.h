@@ -15,9 +15,9 @@ enum check_fact {
   CHECK_DATA, /* dead, sliced and constant */
   CHECK_REMOVALS,
   CHECK_RENAMINGS,
-  CHECK_CODE,    /* that the reduced model is what those facts allow */
-  CHECK_MEANING, /* that the interpreter agrees with the compiled model */
-  CHECK_RESULT   /* that it agrees with real runs */
+  CHECK_CODE,    /* the reduced model is what the other facts allow */
+  CHECK_MEANING, /* the interpreter agrees with the compiled model */
+  CHECK_RESULT   /* the search's result agrees with real runs */
 };
 
 enum { CHECK_SENTENCE = 1200 /* bytes of a complaint */ };

@@ -18,7 +18,7 @@
 enum { LIST_CAPACITY = 4 };
 
 struct path {      /* a chosen event, followed by one outside the set */
-  uint64_t hash;   /* of both actions, their faults and the final state */
+  uint64_t hash;   /* covers both actions, their faults and the final state */
   uint32_t chosen; /* the index of the first event */
 };
 
@@ -28,8 +28,8 @@ struct commutation {
   struct budget *budget;
   size_t words;
   uint64_t *set, *others;      /* bitmaps of actions, each the complement of the other */
-  struct list chosen, outside; /* successors of the state by these */
-  struct list second;          /* successors of one of those */
+  struct list chosen, outside; /* the state's successors by `set`, and by `others` */
+  struct list second;          /* the successors of one such successor */
   struct path *path;           /* sorted by hash */
   uint64_t n_paths, path_capacity;
   struct commutation_fault *fault;

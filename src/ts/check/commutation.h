@@ -17,8 +17,8 @@ struct commutation_fault {
 /* A system whose invariants are visible, as are the atoms of these claims. */
 struct commutation_subject {
   const struct ts *system;
-  const struct claim *claim;         /* of the product that is searched, or NULL */
-  const struct claim *const *riders; /* that the search tests in passing; some may be NULL */
+  const struct claim *claim;         /* the claim of the product that is searched, or NULL */
+  const struct claim *const *riders; /* claims that are tested in passing; some may be NULL */
   uint32_t n_riders;
 };
 

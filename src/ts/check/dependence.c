@@ -28,11 +28,11 @@ static const double MAX_CPU_SECONDS = 2, MAX_REAL_SECONDS = 10;
 enum {
   WORK_PER_LENGTH = 1 << 18,
   WORK_PER_WALK = 64,
-  BYTES_PER_WORK = 4096, /* of the memory, which each step marks and rewinds */
-  MAX_STEPS = 256,       /* of an atomic sequence whose path is fired alone */
+  BYTES_PER_WORK = 4096, /* bytes of memory, which each step marks and rewinds */
+  MAX_STEPS = 256,       /* the longest atomic sequence whose path is fired alone */
   BUSY_WALKS = 8,
-  TRIAL_LENGTH = 128,   /* of the walks whose C statements are counted */
-  MAX_GROWTH = 64 << 20 /* of the process: a reset loses the heap blocks of a walk */
+  TRIAL_LENGTH = 128,   /* the length of the walks whose C statements are counted */
+  MAX_GROWTH = 64 << 20 /* bounds the process's growth: a reset loses a walk's heap blocks */
 };
 static const uint32_t walk_lengths[] = {16, TRIAL_LENGTH, 2048, 8192, UINT32_MAX, UINT32_MAX};
 
@@ -45,7 +45,7 @@ struct walker {
   uint32_t *last_choice; /* by action: the highest that has existed in any state */
   struct inside inside;
   uint32_t length;
-  struct ts_edge edge; /* to `next` */
+  struct ts_edge edge; /* leads to `next` */
   uint64_t random;
   uint64_t favourites;       /* the seed of the actions' ranks in this walk */
   uint64_t bias;             /* the weight of those ranks against chance */

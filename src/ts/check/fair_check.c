@@ -26,7 +26,7 @@
 struct action_record {
   uint32_t woken_by; /* 1 + a chosen action that enabled its process by it; 0: none has */
   bool is_unstable;  /* an event of other processes has disabled it */
-  uint64_t stamp;    /* that of the last successor in which it was enabled */
+  uint64_t stamp;    /* identifies the last successor in which it was enabled */
 };
 
 struct fair_check {

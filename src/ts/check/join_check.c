@@ -36,7 +36,7 @@ struct join_check {
   struct side all, joined;
   struct budget *budget;
   struct list_poll poll;
-  size_t n_marks; /* of either kind */
+  size_t n_marks; /* the number of `reached` marks, and of `endless` ones */
   struct join_check_report report;
   char complaint[LENGTH];
 };

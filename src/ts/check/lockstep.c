@@ -16,7 +16,7 @@ struct lockstep {
   const struct ts_shape *shape;
   struct budget *budget;
   struct list reduced; /* the successors of the counterpart, cleared */
-  uint32_t first, end; /* those by the action that is being covered */
+  uint32_t first, end; /* the range of `reduced` for the action that is being covered */
   struct list stack, next;
   struct list rows; /* two, for a cleared state and for the top of the stack */
   struct check_actions only;

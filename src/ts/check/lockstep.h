@@ -23,7 +23,7 @@ struct lockstep_models {
 
 struct lockstep_result {
   const char *what;   /* the difference, as a sentence; NULL: none was found */
-  uint32_t action;    /* that shows it, or TS_NONE */
+  uint32_t action;    /* the action that shows the difference, or TS_NONE */
   bool omits_removal; /* the reduced model keeps a process that has ended */
 };
 

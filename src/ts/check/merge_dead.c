@@ -75,7 +75,7 @@ struct removal_side {
 };
 
 struct removal_walk {
-  const struct ts *ts; /* without the reduction */
+  const struct ts *ts; /* the model without the reduction */
   const bool *removes; /* by action: it removes an ended process */
   struct removal_side late, early;
   uint64_t *random;

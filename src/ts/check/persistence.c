@@ -36,7 +36,7 @@ struct persistence {
   struct fingerprints visits; /* by state and set */
   struct fingerprints uses;   /* by action and set */
   uint8_t *queue;
-  uint64_t head, tail, capacity; /* in entries */
+  uint64_t head, tail, capacity; /* counted in entries */
   struct entry *current;
   uint64_t credit;
   uint32_t test; /* the number of this test */

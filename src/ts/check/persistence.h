@@ -11,11 +11,11 @@
 struct persistence;
 
 struct persistence_task {
-  struct commutation *commutation; /* with the set selected */
-  uint64_t id;                     /* the same for equal sets, and for no others */
+  struct commutation *commutation; /* its set must be selected */
+  uint64_t id;                     /* equal for equal sets, and for no others */
   const uint8_t *state;
   uint32_t length;
-  const struct list_poll *poll; /* that of the commutation, which counts its work */
+  const struct list_poll *poll; /* the commutation's poll, which counts its work */
   struct fair_check *fair;      /* a further test for each state, or NULL */
   const uint64_t *set;          /* the actions, for that test */
   uint64_t credit;              /* the work for this test; 0: what earlier ones have left */
@@ -24,7 +24,7 @@ struct persistence_task {
 struct persistence_result {
   struct commutation_fault fault;
   const uint8_t *state; /* where the fault shows; valid until the next test */
-  uint64_t states;      /* that were explored */
+  uint64_t states;      /* the states that were explored */
   bool is_bounded;      /* some were left unexplored */
   bool has_failed;      /* the budget is exhausted, or the poll stopped */
 };

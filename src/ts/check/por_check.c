@@ -29,7 +29,7 @@ struct stutter_check {
 
 struct por_check {
   const struct ts *system;
-  const struct claim *claim; /* of the product; NULL: the system itself is searched */
+  const struct claim *claim; /* the product's claim; NULL: the system itself is searched */
   struct budget *budget;
   pthread_mutex_t mutex;
   struct list_poll poll;
@@ -226,8 +226,8 @@ static uint32_t reduced_graph_find_ignoring(struct reduced_graph *g, bool every_
 enum {
   MAX_STATES = 64,
   PAIRS = 500,
-  MAX_BLOCKS = 3, /* in u, and in v */
-  MAX_REPEATS = 3 /* of the letter of a block */
+  MAX_BLOCKS = 3, /* the most blocks in u, and in v */
+  MAX_REPEATS = 3 /* how often a block repeats its letter, at most */
 };
 
 struct word {

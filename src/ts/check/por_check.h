@@ -20,7 +20,7 @@ struct por_check;
 struct por_check_report {
   const char *complaint; /* the first condition that failed, or NULL; owned by the check */
   uint64_t sets;         /* reduced sets that were tested */
-  uint64_t bounded;      /* those of them whose outside steps were followed only part way */
+  uint64_t bounded;      /* sets whose outside steps were followed only part way */
   uint64_t outside;      /* states reached by steps outside a set, in which it was tested */
   bool lacked_memory;    /* some test was not made */
 };
@@ -36,8 +36,8 @@ struct por_check_expansion {
   const uint8_t *state; /* a whole row */
   uint32_t length;
   const struct ts_edge *chosen; /* the events of the reduced set, */
-  uint32_t n_chosen;            /* or 0 of them if the state was fully expanded */
-  const struct ts_batch *batch; /* of the search, whose tick can end a long test */
+  uint32_t n_chosen;            /* 0 if the state was fully expanded */
+  const struct ts_batch *batch; /* the search's batch, whose tick can end a long test */
   bool is_fair;                 /* only weakly fair cycles count */
   uint64_t credit;              /* work for the states outside the set; 0: the check decides */
 };

@@ -21,7 +21,7 @@ struct real_sets {
   const struct ts_condition **condition; /* the properties, the atoms and the valid end */
   struct {
     uint32_t *at, n, capacity;
-  } atoms; /* those that are compared */
+  } atoms; /* the atoms that are compared */
   uint8_t *row;
   int32_t *cells, *after;
   uint8_t *is_found; /* by event: a path leads to its successor */

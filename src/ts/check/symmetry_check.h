@@ -10,7 +10,7 @@
 struct symmetry_check_report {
   const char *complaint; /* the first failure, or NULL */
   uint64_t tested;       /* pairs of a state and a renaming */
-  uint64_t untested;     /* for lack of memory */
+  uint64_t untested;     /* pairs left out for lack of memory */
 };
 
 /* Wraps a model. The group must also preserve the claim, unless that is NULL. The result is

@@ -17,7 +17,7 @@ struct ts_blocked {
   const char *statement; /* on one line; "" if it is not worth showing */
   /* What it needs, in the fixed wording of JSON: "fork[right] == 0, is 1". "" if unknown. */
   const char *reason;
-  const char *sentence; /* the same for people: "c is empty". "" if unknown */
+  const char *sentence; /* `reason` for people: "c is empty". "" if unknown */
   bool is_mismatch;     /* a receive that cannot take the first message of a buffer */
   bool is_guard; /* the sentence is about a condition, so it needs no statement beside it */
   struct ts_position position;
@@ -26,10 +26,10 @@ struct ts_blocked {
 
 /* A blocked process, or a whole net. */
 struct ts_waiter {
-  const char *process;          /* its name */
-  const struct ts_owner *owner; /* or NULL */
+  const char *process;          /* the process's name */
+  const struct ts_owner *owner; /* may be NULL */
   const char *label;            /* the name of its control location; NULL if TS_UNLABELLED */
-  struct ts_position position;  /* of its next statement */
+  struct ts_position position;  /* the position of its next statement */
   bool is_at_end;               /* it is at a valid end state */
   bool has_ended;               /* it only waits to be removed */
   bool is_at_loop;              /* it is at the head of its outermost loop */
@@ -48,7 +48,7 @@ struct ts_waiters {
 struct ts_event_prefix {
   const uint32_t *action;
   uint32_t n;
-  struct ts_position position;        /* of the fault */
+  struct ts_position position;        /* the position of the fault */
   struct ts_reads *reads;             /* receives what the failing statement reads; or NULL */
   const struct ts_observer *observer; /* learns what happens before the fault; or NULL */
   uint8_t *after; /* receives the state that they reach, without a claim; or NULL */
@@ -57,8 +57,8 @@ struct ts_event_prefix {
 /* A value that did not fit where it was stored or sent. */
 struct ts_wrap {
   const char *target;           /* the variable, or the channel; valid only during the call */
-  const struct ts_scope *scope; /* of that name */
-  uint32_t field;               /* of the message, from 1; 0 for a variable */
+  const struct ts_scope *scope; /* the scope of `target` */
+  uint32_t field;               /* the message's field, from 1; 0 for a variable */
   int64_t value;
   int64_t stored, low, high; /* what became of it, and the range of the target */
   struct ts_position position;
@@ -76,7 +76,7 @@ enum ts_transfer_kind {
 struct ts_transfer {
   enum ts_transfer_kind kind;
   uint32_t channel;  /* an index into ts_notes.channel; TS_NONE if unknown */
-  uint32_t position; /* of the message in the buffer, 0 for the front; TS_NONE if unknown */
+  uint32_t position; /* the message's index in the buffer, 0 at the front; TS_NONE: unknown */
 };
 
 /* What else a step may do. */
@@ -109,8 +109,8 @@ struct ts_reads {
   uint32_t n, slot[TS_MAX_READS];
   uint32_t place[TS_MAX_READS]; /* within the unit of a net; else 0 */
   bool has_more;
-  bool lacks_channel; /* it fails because a channel variable is 0 */
-  const char *values; /* their values for people, as in "v = 2, applied[1] = 0"; or NULL */
+  bool lacks_channel; /* the statement fails because a channel variable is 0 */
+  const char *values; /* the slots' values for people, as in "v = 2, applied[1] = 0"; or NULL */
 };
 
 void ts_reads_add(struct ts_reads *, uint32_t slot, uint32_t place);
@@ -122,7 +122,7 @@ enum { TS_MAX_GROWING = 64 };
 struct ts_growth {
   uint32_t n, variable[TS_MAX_GROWING]; /* a local is given by its first instance */
   uint32_t counter[TS_MAX_GROWING];     /* an index into `variable`; TS_NONE if unknown */
-  uint64_t bounded;                     /* by that index: the text of the model sets a limit */
+  uint64_t bounded; /* a bit by index into `variable`: the text of the model sets a limit */
 };
 
 /* A *handler* is a part of a loop in which its process need not wait, but others may interrupt

@@ -17,7 +17,7 @@ struct inside {
   const struct ts_shape *shape;
   const uint8_t *before; /* the source state, which the caller owns */
   uint8_t *row;          /* the successor */
-  struct ts_edge edge;   /* that leads to it */
+  struct ts_edge edge;   /* leads to `row` */
   uint32_t stride;
   struct ts_trace trace;
   uint32_t *step; /* the offsets of the step records in the trace, in order */
@@ -25,7 +25,7 @@ struct inside {
   uint64_t capacity;
   char *text; /* the latest result of inside_text() or inside_output() */
   uint64_t text_length, text_capacity;
-  bool is_cut; /* memory ran out for it */
+  bool is_cut; /* memory ran out for `text` */
 };
 
 /* False if the budget is exhausted. */
@@ -43,10 +43,10 @@ uint32_t inside_action(const struct inside *, uint32_t i);
 /* A message that is sent or received in a step, or a print statement with its arguments. */
 struct inside_note {
   enum ts_trace_kind kind;
-  uint32_t number; /* of the channel in the state, or the index in ts_notes.print */
+  uint32_t number; /* the channel's number in the state, or the index in ts_notes.print */
   const struct ts_channel
       *channel;         /* NULL for a print, or if it exists only within the event */
-  const uint8_t *state; /* in which that exists */
+  const uint8_t *state; /* the state in which `channel` exists */
   uint32_t n_values;
   const int32_t *value;
   uint32_t unknown; /* a bit for each argument that failed; the top one also stands for all

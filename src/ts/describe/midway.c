@@ -8,7 +8,7 @@
 struct instance {
   const struct ts_variable *location;
   uint32_t first; /* the entry of its template's location 0 */
-  bool is_first;  /* of that template */
+  bool is_first;  /* it is the first instance of its template */
 };
 
 struct count {
@@ -20,7 +20,7 @@ struct midway {
   struct budget *budget;
   struct instance *instance;
   struct ts_handler *handler; /* by entry */
-  struct count *count;        /* likewise; used for roots */
+  struct count *count;        /* by entry; used for roots */
   uint32_t n_instances, n_entries;
   uint64_t samples, states;
 };

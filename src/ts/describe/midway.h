@@ -15,13 +15,13 @@ enum { MIDWAY_LISTED = 6 };
 struct midway_handler {
   const char *process, *file; /* the former is the template's name */
   uint32_t first_line, last_line;
-  uint64_t states; /* with a process in its middle */
+  uint64_t states; /* states with a process in the handler's middle */
 };
 
 struct midway_table {
   uint64_t states; /* with a process in the middle of any handler, and another process */
   uint32_t n;
-  struct midway_handler handler[MIDWAY_LISTED]; /* those with the most states first */
+  struct midway_handler handler[MIDWAY_LISTED]; /* the handlers with the most states first */
 };
 
 struct midway;

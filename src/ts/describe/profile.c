@@ -28,8 +28,8 @@ enum {
   MAX_GAP = 512, /* a sample costs about as much as five states */
   RAMP = 256,    /* the gap grows by one after this many states of up to WIDE slots */
   WIDE = 128,
-  DENSE = 1 << 18,    /* on request, all states are sampled until this many slots are read */
-  BUDGET_PART = 64,   /* of the free memory, at most, unless the profile was asked for */
+  DENSE = 1 << 18,  /* on request, all states are sampled until this many slots are read */
+  BUDGET_PART = 64, /* the most it takes of the free memory, unless the profile was asked for */
   MAX_WORK = 1 << 22, /* actions that are examined in search of counters */
   WALK_PART = 64, /* the random walk takes a step for this many states, within these bounds: */
   MIN_WALK = 2000,
@@ -38,14 +38,14 @@ enum {
   WALK_ROWS = 32,
   WALK_GAP = 7, /* steps between two states that it looks at */
   MAX_TICKS = 16,
-  MANY_VALUES = 100, /* or a sixteenth of its span: a growing counter, not a set of bits */
+  MANY_VALUES = 100, /* so many, or 1/16 of the span, show a counter and not a set of bits */
   FEW_VALUES = 10    /* show no trend */
 };
 
 /* One instance of a row. */
 struct part {
   const struct ts_variable *variable;
-  const struct ts_channel *channel; /* or NULL */
+  const struct ts_channel *channel; /* may be NULL */
   uint32_t row;
 };
 
@@ -57,9 +57,9 @@ struct tally {
   uint32_t *hash, n; /* ascending; NULL: the bitmap is used */
   uint64_t bitmap[4];
   struct snapshot earlier[2];    /* the older first */
-  bool is_walked;                /* the random walk watches it, and finds */
-  int64_t low, high;             /* this range, */
-  uint32_t records, last_record; /* which it has extended so often, and last in this step */
+  bool is_walked;                /* the random walk watches it */
+  int64_t low, high;             /* the range that the random walk has found */
+  uint32_t records, last_record; /* how often the walk has extended it; its last such step */
 };
 
 struct profile {
@@ -70,12 +70,12 @@ struct profile {
   bool is_dense;
   uint64_t samples, states, next_snapshot;
   uint32_t n_parts, n_rows;
-  uint32_t steps, ticks; /* of the random walk */
+  uint32_t steps, ticks; /* count the random walk's progress */
   struct part *part;
   struct tally *tally;
   struct profile_row *row, *ranked;
   uint32_t *sketches;
-  struct midway *midway; /* or NULL */
+  struct midway *midway; /* may be NULL */
 };
 
 /* ---- rows ---- */

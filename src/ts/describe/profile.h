@@ -24,23 +24,23 @@ enum profile_trend {
 };
 
 struct profile_row {
-  const struct ts_variable *variable; /* of the first instance */
+  const struct ts_variable *variable; /* the variable in the first instance */
   const char *name;
   enum profile_kind kind;
   enum profile_trend trend;
   uint32_t instances, capacity; /* the latter of a channel */
   uint64_t values;
-  bool is_estimate; /* of the values in the sample; otherwise they are counted */
+  bool is_estimate; /* `values` is estimated; otherwise it is counted */
   bool is_counter;  /* its new values are computed from its old ones */
   bool is_bounded;  /* it would count as growing or exhausted, but the model sets a limit */
   const struct profile_row *follows; /* the counter whose values it gets, or NULL */
   int64_t low, high;
   bool has_names;    /* its values are symbolic constants, */
-  uint64_t named[4]; /* of which it has taken these */
+  uint64_t named[4]; /* a bit for each symbolic constant that it has taken */
 };
 
 struct profile_table {
-  const struct profile_row *row; /* those with several values, the most suspicious first */
+  const struct profile_row *row; /* the rows with several values, the most suspicious first */
   uint32_t n;
   uint64_t samples, states; /* equal if no state was left out */
   struct midway_table midway;

@@ -69,7 +69,7 @@ struct flow_node {
   uint32_t number;                 /* from 1, in parsing order */
   unsigned status;                 /* enum flow_status */
   unsigned flags;                  /* enum ir_location_flag, from labels */
-  unsigned spin_flags;             /* the same by Spin's rules (labels.c) */
+  unsigned spin_flags;             /* `flags` by Spin's rules (labels.c) */
   const struct promela_stmt *stmt; /* the statement that it was built from */
   const char *name;                /* its label, or NULL */
   struct flow_node *next;

@@ -19,7 +19,7 @@ struct promela_macro;
 struct index_token {
   enum promela_token_kind kind;
   const struct promela_name *name;         /* NULL unless it is one */
-  const struct promela_variable *variable; /* to which that was bound, or NULL */
+  const struct promela_variable *variable; /* the variable to which `name` was bound, or NULL */
   struct span span, spelled;               /* as in promela_position */
 };
 
@@ -27,7 +27,7 @@ struct symbol_index {
   struct arena *arena;
   struct symbols *out;
   struct promela_parser *parser;
-  struct hash_table by_name; /* of out->declared */
+  struct hash_table by_name; /* finds entries of out->declared */
   struct {
     struct index_token *at;
     uint32_t n, capacity;

@@ -109,7 +109,7 @@ enum fit {
   FIT_LOCAL,
   FIT_MEMBER,
   FIT_MACRO,
-  FIT_EARLIER_MACRO, /* of the same file; only the last one counts */
+  FIT_EARLIER_MACRO, /* a macro earlier in the same file; only the last one counts */
   FIT_BOUND,
   FIT_PARAMETER,
   FIT_DECLARED

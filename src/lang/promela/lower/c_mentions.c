@@ -56,7 +56,7 @@ struct window {
  * parentheses are not those of a call. Only then is it certain that no more than the member
  * after it is used, and whether a & applies to that. */
 struct this_cast {
-  const struct lower_frame *frame; /* of the Pn before it, or NULL */
+  const struct lower_frame *frame; /* the frame of the Pn before it, or NULL */
   struct embedded_word whole;      /* `_this`, with `next` and `after_ampersand` of the cast */
   bool is_plain;
 };

@@ -19,9 +19,9 @@ static const char neutral[] =
 
 struct order {
   struct promela_lower *l;
-  enum embedded_side side; /* whose values are being read */
+  enum embedded_side side; /* the side whose values are being read */
   bool has_any[2];         /* by side: it names or writes some data */
-  bool has_all[2];         /* it runs code that cannot be read */
+  bool has_all[2];         /* by side: it runs code that cannot be read */
   bool conflicts;
   struct {
     const char **at;

@@ -14,7 +14,7 @@ struct embedded_word {
   size_t length;
   const char *next;     /* what follows it, after white space */
   char before;          /* the last punctuation character since the previous identifier */
-  char outer;           /* the same, apart from opening parentheses */
+  char outer;           /* like `before`, but skips opening parentheses */
   uint32_t opened;      /* the opening parentheses directly before it */
   bool after_ampersand; /* a single & precedes it, apart from opening parentheses */
 };
@@ -46,22 +46,22 @@ struct embedded_name {
   const char *text;
   bool is_member;   /* it follows . or > somewhere */
   bool is_replaced; /* it is a macro, or a parameter of one */
-  bool is_declared; /* in any scope, or as a member */
+  bool is_declared; /* it is declared in some scope, or as a member */
   bool is_free;     /* it is used outside the scope of every local declaration */
-  bool is_extern;   /* it is declared so */
+  bool is_extern;   /* some declaration says `extern` */
   bool is_own;      /* C has a macro, or something at file scope that is not extern */
   bool is_static;   /* some declaration at file scope says so */
   bool is_external; /* some does not */
-  bool is_listed;   /* in ir_embedded.words */
+  bool is_listed;   /* it is in ir_embedded.words */
   struct {
     uint32_t depth, time; /* time 0: none */
     bool is_parameter;    /* it ends with its statement, and not with its block */
   } local;                /* the outermost local declaration that was last in scope */
-  const struct promela_variable *global; /* or NULL */
+  const struct promela_variable *global; /* may be NULL */
   struct {
     struct ir_view **at;
     uint32_t n, capacity;
-  } views; /* whose path of members begins with this name */
+  } views; /* the views whose path of members begins with this name */
   struct {
     const char *definition; /* its initialiser, body or replacement; or NULL */
     bool is_type, is_c_state;
@@ -112,7 +112,7 @@ struct embedded_visitor {
   void (*visit)(void *context, const struct ir_process *owner,
                 const struct embedded_word *member);
   void *context;
-  const struct ir_fragment *fragment; /* whose text it is; NULL: any process may run it */
+  const struct ir_fragment *fragment; /* contains the text; NULL: any process may run it */
 };
 /* Calls the visitor for each mention of the model's variables in the text. Reports an error if
  * a fragment casts `_this` to the type of another process. */

@@ -49,7 +49,7 @@ struct promela_lower {
   bool *used;          /* by index of a global: a process reads or writes it */
   bool in_claim;       /* a claim or formula is being scanned or lowered */
   const struct ir_process *process; /* the process being lowered, or NULL */
-  const char *last_key;             /* of an edge */
+  const char *last_key;             /* the `key` of the latest edge */
   const struct promela_call *call;  /* the inline that the current step is in, or NULL */
   struct lower_channels channels;
   uint32_t *symbol_base; /* by mtype set: its offset in the symbol table */
@@ -68,13 +68,13 @@ struct promela_lower {
   bool has_c_macros; /* embedded C defines macros */
   bool
       hides_c_addresses; /* it has other means to take an address without a & before the name */
-  bool has_unread_c;     /* it may have names that Cairn has not seen */
+  bool has_unread_c;     /* embedded C may have names that Cairn has not seen */
   const char *c_options; /* directives that stand for the options of its compiler, or NULL */
   struct {
     const char **at;
     uint32_t n, capacity;
   } c_headers;                      /* the paths of those that have been read */
-  struct embedded_names *c_names;   /* its identifiers (embedded.h); NULL: not needed so far */
+  struct embedded_names *c_names;   /* identifiers in C (embedded.h); NULL until needed */
   uint32_t n_resolved;              /* C fragments whose variables are resolved */
   const struct ir_process *created; /* the process whose initialisers are lowered, or NULL */
   bool in_effect;                   /* lowering a statement other than a condition */

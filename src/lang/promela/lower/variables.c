@@ -193,7 +193,7 @@ static struct ir_variable *new_variable(struct promela_lower *l, struct owner *o
 struct nest {
   const char *name, *element; /* r.in.a and r[].in.a[], with "[]" for each index */
   const uint32_t *extent;     /* the length of each "[]" */
-  const struct ts_call *call; /* that declares the outermost variable */
+  const struct ts_call *call; /* the call that declares the outermost variable */
   struct ts_scope scope;
   uint32_t n_extents;
   uint32_t copies;   /* the product of the enclosing arrays' lengths */

@@ -129,9 +129,9 @@ struct promela_stmt {
   struct promela_text display;
   struct span whole;                    /* `span`, widened to a macro call around it */
   const struct promela_loop_head *head; /* FOR, FOR_IN, SELECT */
-  struct promela_label_list labels;     /* its labels, in order */
+  struct promela_label_list labels;     /* in the order of the text */
 
-  uint32_t first_token, end_token; /* among those that the parser consumes; without labels */
+  uint32_t first_token, end_token; /* numbered as the parser consumes them; without labels */
 
   bool sorted, random, peek; /* SEND, RECEIVE */
   bool has_literal_bounds;   /* SELECT: both bounds are literals, outside inlines */
@@ -193,13 +193,13 @@ struct promela_proctype {
   const char *name;   /* ":init:" for init; "never_0" and so on for an unnamed claim */
   struct span span;   /* the name, or the keyword init, never … */
   struct span end;    /* the brace that closes it */
-  uint32_t index;     /* in model->proctypes */
+  uint32_t index;     /* its index in model->proctypes */
   bool deterministic; /* D_proctype */
   bool is_run;        /* instantiated by some `run` */
   uint32_t n_active;  /* instances at the start, in the order of the text; init: 1 */
   struct promela_expr *priority;      /* CONST or NULL */
   struct promela_expr *provided;      /* NULL: always */
-  uint32_t n_parameters;              /* they come first in `variables` */
+  uint32_t n_parameters;              /* the parameters come first in `variables` */
   struct promela_variables variables; /* the locals of all blocks, in source order */
   struct promela_sequence body;
   struct promela_label_list labels;
@@ -209,7 +209,7 @@ struct promela_proctype {
 
 struct promela_formula {
   const char *name;  /* if unnamed: ltl_N by position, until lower_name_formulas() */
-  const char *alias; /* or NULL */
+  const char *alias; /* may be NULL */
   bool is_named;
   struct span span;
   struct promela_expr *formula;
@@ -235,7 +235,7 @@ struct promela_model {
   struct arena *arena;
   struct arena *tree; /* child arena for expressions and statements; freed after lowering */
   const struct source *source;
-  const struct source *macros; /* their definitions at the end of the text, or NULL */
+  const struct source *macros; /* the macros' definitions at the end of the text, or NULL */
   const char *preprocessed;    /* the text, if the options ask for it */
   bool as_spin;                /* follow Spin where it departs from its language reference */
   unsigned revised, unrevised; /* as in struct ir_model and struct legacy */

@@ -25,12 +25,12 @@ struct promela_variables {
 
 /* One call of an inline. */
 struct promela_call {
-  const char *name; /* of the inline */
+  const char *name; /* the inline's name */
   struct span span; /* the name and arguments at the call site */
   struct span definition;
   const struct promela_call *outer; /* the enclosing call, or NULL */
-  const struct ts_call *shown;      /* for reports */
-  const char **key; /* of each argument (shown.c); freed with the model's `tree` arena */
+  const struct ts_call *shown;      /* the call as reports show it */
+  const char **key; /* by argument (shown.c); freed with the model's `tree` arena */
 };
 
 /* ---- types ---- */
@@ -52,8 +52,8 @@ struct promela_type {
   bool is_bool;                           /* written `bool` */
   uint8_t bits;                           /* 1, 8, 16 or 32; unsigned: 1 to 32; struct: 0 */
   bool is_signed;                         /* short and int */
-  const struct promela_struct *structure; /* of a STRUCT */
-  const struct promela_mtype *mtype;      /* of an MTYPE: which set */
+  const struct promela_struct *structure; /* for STRUCT */
+  const struct promela_mtype *mtype;      /* for MTYPE: which set */
 };
 
 /* A constant of the set `mtype` or `mtype:name`, which has at most 255. They are numbered from
@@ -123,7 +123,7 @@ struct promela_variable {
   bool is_parameter;
   uint32_t index; /* in owner->variables (parameters first), model->globals or
                      structure->fields */
-  uint32_t depth; /* of the declaring block: 0 for parameters and globals, 1 for the body */
+  uint32_t depth; /* its block's depth: 0 for parameters and globals, 1 for the body */
   uint32_t block; /* number of that block in its proctype; the body is 1 */
 
   /* At most one of these three initialisers is set. `initial` applies to every element of an

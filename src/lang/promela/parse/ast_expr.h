@@ -91,7 +91,7 @@ struct promela_expr {
   struct span span;
   const struct promela_call *call;
   struct promela_type type;
-  uint32_t height;    /* of the tree; 1 for a leaf */
+  uint32_t height;    /* 1 for a leaf */
   bool random;        /* POLL: ??. AND, OR: contains empty, nempty, full or nfull */
   bool parenthesised; /* written in parentheses */
   bool is_in_macro;   /* its name or last token is from the body or an argument of a macro */

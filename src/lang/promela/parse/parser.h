@@ -48,7 +48,7 @@ struct promela_name {
   struct promela_proctype *proctype;
   struct promela_inline *inline_def;
   struct promela_binding *binding;
-  struct promela_label_list labels; /* of all proctypes */
+  struct promela_label_list labels; /* the labels with this name, in all proctypes */
   /* The block of the last promela_home() for this name, and its proctype. */
   uint32_t home;
   const struct promela_proctype *home_owner;
@@ -78,7 +78,7 @@ struct promela_jump {
 /* A run or remote reference to be resolved at the end of the text. */
 struct promela_fixup {
   struct promela_expr *expr; /* RUN, REMOTE_LABEL or REMOTE_VAR */
-  struct promela_name *name; /* of the proctype, the label or the variable */
+  struct promela_name *name; /* names the proctype, the label or the variable */
   struct promela_position position;
   const struct promela_parameter *replaces; /* the parameter whose argument that is, or NULL */
 };
@@ -97,7 +97,7 @@ struct promela_grammar {
 
 struct promela_parser {
   const struct promela_grammar *grammar;
-  struct arena *arena, *tree; /* the same as the model's */
+  struct arena *arena, *tree; /* the model's arenas */
   struct diag *diag;
   struct promela_model *model;
 
@@ -115,10 +115,10 @@ struct promela_parser {
   bool in_sequence;
 
   struct promela_token token; /* the current token, not yet consumed */
-  struct span last_span;      /* of the last consumed token */
+  struct span last_span;      /* the span of the last consumed token */
   struct span
       last_in_text; /* like last_span, but widened to a macro call, or an inline's parameter */
-  struct span last_place, before_log; /* of the last written token, and of that before `log` */
+  struct span last_place, before_log; /* the last written token, and the one before `log` */
   enum promela_token_kind consumed;
   struct promela_tokens log; /* tokens consumed since the statement began */
   /* For hints: n_consumed at the start and the end of the last channel that '?' or '??'
@@ -149,11 +149,11 @@ struct promela_parser {
   struct promela_proctype *proctype;
   struct promela_stmt *loop, *d_step; /* innermost loop, outermost d_step */
   bool has_statements;                /* a statement has been parsed in this proctype */
-  bool has_labels;                    /* likewise a label */
+  bool has_labels;                    /* a label has been parsed in this proctype */
   bool in_formula, in_assertion;
   bool has_old_scopes;                 /* spin -O: a local is also known after its block */
   bool is_command_line;                /* the text is a command-line condition */
-  const struct promela_tokens *c_text; /* so far, while embedded C is read; else NULL */
+  const struct promela_tokens *c_text; /* collected while embedded C is read; else NULL */
   bool allow_struct; /* a whole struct is allowed: in messages and arguments */
   struct {
     struct promela_jump *at;
@@ -281,7 +281,7 @@ const struct promela_binding *promela_binding_at(const struct promela_name *,
 /* Two declarations that a name fits. */
 struct promela_namesakes {
   struct span meant, other;
-  bool is_both; /* it means the other one too */
+  bool is_both; /* the name means `other` too */
 };
 /* Warns of them, once for each `use`. */
 void promela_warn_of_ambiguity(struct promela_parser *, struct span use, const char *text,

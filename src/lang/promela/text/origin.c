@@ -5,11 +5,11 @@ enum { MAX_ORIGINS = 32 }; /* of one side of a token; further ones are ignored *
 
 struct promela_origin {
   const struct promela_origin *earlier; /* the origins that the token had before this one */
-  const struct promela_origin *outer;   /* those of the token that it replaced */
+  const struct promela_origin *outer;   /* the origins of the token that it replaced */
   struct span span;
   bool is_in_macro;
   enum origin_side side;
-  bool is_call; /* of a macro */
+  bool is_call; /* the origin is a macro call */
 };
 
 struct origin_list {

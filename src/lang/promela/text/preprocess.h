@@ -31,7 +31,7 @@ struct promela_context {
   uint32_t n, i;
   struct promela_macro *macro; /* busy while this context is on the stack, or NULL */
   struct promela_token *owned; /* released to the pool when the context is popped */
-  uint32_t capacity;           /* of `owned`; 0: the list is borrowed */
+  uint32_t capacity;           /* the capacity of `owned`; 0: the list is borrowed */
   bool is_barrier;             /* reading stops at its end: an argument expanded in isolation */
 };
 
@@ -59,7 +59,7 @@ struct promela_preprocessor {
   struct promela_pp_options options; /* `appended` shrinks as its files are entered */
   bool failed;
   bool args_span_lines;            /* a macro's arguments ended on a later line than its name */
-  struct promela_token terminator; /* of the last argument that was read */
+  struct promela_token terminator; /* the token that ended the last argument */
   uint32_t work, depth, n_opened;
   uint32_t counter; /* next value of __COUNTER__ */
   struct {

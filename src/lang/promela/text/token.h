@@ -228,7 +228,7 @@ struct promela_pp_options {  /* what the command line adds to the text */
   bool *has_old_scopes; /* is set if the command line asks for those; or NULL */
   bool needs_defines;   /* as in struct language_options */
   bool reads_input;     /* `chan STDIN` gets a buffer, which the simulator fills */
-  void (*defined)(void *context, const struct promela_macro *); /* or NULL */
+  void (*defined)(void *context, const struct promela_macro *); /* may be NULL */
   void *context;
   struct arena *origins; /* for those of the tokens (origin.h); NULL: they are not kept */
   struct promela_tokens *conditions; /* gets those of each #if, in that arena; or NULL */

@@ -33,7 +33,7 @@ struct pred_domain {
   enum { PRED_NEW, PRED_TOO_MANY, PRED_NUMBERED } state;
   uint32_t n;
   int32_t value[PRED_DOMAIN];   /* ascending */
-  bool dense;                   /* they are consecutive */
+  bool dense;                   /* the values are consecutive */
   bool has_values, has_numbers; /* the conversion tables have been emitted */
 };
 

@@ -57,7 +57,7 @@ struct emit_fold {
     struct site *at;
     uint32_t n, capacity;
   } sites;
-  struct hash_table table; /* of the patterns, by text */
+  struct hash_table table; /* finds patterns by their text */
 };
 
 struct emit_fold *emit_fold_open(struct emit *e, const struct ir_process *p, const char *name) {

@@ -42,7 +42,7 @@ struct loop_code {
   struct {
     const char **at;
     uint32_t n, capacity;
-  } text;                      /* of the functions so far */
+  } text;                      /* the text of the functions so far */
   struct hash_table functions; /* by text */
 };
 

@@ -3,7 +3,7 @@
 #include "native/emit/dynamic/step.h"
 
 enum {
-  STACK_BYTES = 1 << 20, /* for states that are not stored */
+  STACK_BYTES = 1 << 20, /* memory for states that are not stored */
   MIN_HELD = 64,
   MAX_HELD = 4096,
   MIN_JOINED = 16, /* entries in the table of join.inc */

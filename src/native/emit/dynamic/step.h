@@ -19,7 +19,7 @@ struct emit_step { /* the edge being printed */
   bool has_else, has_escapes; /* whether the location has an `else`; an `unless` escape */
   /* The edge may close a cycle of unstored states. */
   bool cycle;
-  bool may_test_later; /* that cycle is deterministic (loops.h) */
+  bool may_test_later; /* the cycle that it may close is deterministic (loops.h) */
   bool joins;          /* other paths through its sequence may lead to the same state */
   bool is_final;       /* if it is executable, the later edges of its location have no event */
   bool is_deterministic; /* D_proctype: no other edge here may be executable too */

@@ -34,7 +34,7 @@ struct reduction {
   bool removes, found_cycle, out_of_memory;
   struct path path;
   uint64_t *set;     /* SETS bitmaps of actions for each state on the path */
-  uint64_t capacity; /* of `set`, in states */
+  uint64_t capacity; /* the capacity of `set`, in states */
 };
 
 /* The sets of a state: the actions that are asleep in it, those that its successors may

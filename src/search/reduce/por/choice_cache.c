@@ -7,9 +7,9 @@
 enum {
   MAX_WORDS = 64,     /* a model with more control words is not cached */
   KEYS = 1 << 15,     /* capacity for the words of all controls */
-  CONTROLS = 1 << 12, /* for controls */
-  EVENTS = 1 << 13,   /* for lists of events */
-  NODES = 1 << 16,    /* for nodes of decision trees */
+  CONTROLS = 1 << 12, /* capacity for controls */
+  EVENTS = 1 << 13,   /* capacity for lists of events */
+  NODES = 1 << 16,    /* capacity for nodes of decision trees */
   CHOICES = 1 << 14,
   POOL_SIZE = 1 << 17,
   RATE_PERIOD = 1 << 13, /* lookups after which the hit rate is checked */

@@ -26,7 +26,7 @@ struct control_word {
 };
 
 struct cached_control {
-  uint32_t next; /* in the hash chain */
+  uint32_t next; /* the next control in the hash chain */
   /* Its processes with local steps, as a range of `pool`; n_local is TS_NONE until they are
    * known. */
   uint32_t first_local, n_local;
@@ -41,7 +41,7 @@ struct cached_events {
 
 struct decision_node {
   uint32_t query;  /* enum guard_query; GUARD_QUERY_NONE in a leaf */
-  uint32_t answer; /* to the parent's query */
+  uint32_t answer; /* the answer to the parent's query */
   uint32_t next;   /* the next sibling */
   uint32_t first;  /* the first child; in a leaf, the index of the choice */
 };
@@ -58,7 +58,7 @@ struct choice_cache {
   struct guard_cache *guards;
   struct control_word *word;
   uint32_t n_words;
-  uint32_t n_controls, n_events, n_nodes, n_choices, n_pooled; /* in use */
+  uint32_t n_controls, n_events, n_nodes, n_choices, n_pooled; /* the entries in use */
   uint32_t max_controls;
   uint64_t *key; /* n_words words for each control */
   struct cached_control *controls;
@@ -67,7 +67,7 @@ struct choice_cache {
   struct reduction_choice *choice;
   uint32_t *pool; /* lists of actions and of processes */
   uint32_t *control_table, *events_table;
-  struct hit_rate rate[1 + CACHED_STRATEGIES]; /* of controls, then by strategy */
+  struct hit_rate rate[1 + CACHED_STRATEGIES]; /* the rate for controls, then by strategy */
   /* The current state: */
   uint32_t this_control, this_events; /* links to its control and its events */
   bool has_events;                    /* its events were looked up */

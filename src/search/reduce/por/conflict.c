@@ -22,13 +22,13 @@ struct backward_reach {
   const struct relations *relations;
   const struct ts_control *control;
   struct budget *budget;
-  uint32_t words;   /* of a set of locations */
+  uint32_t words;   /* the length of a set of locations */
   uint32_t *user;   /* by item: the only process that accesses it + 1, UNUSED or MANY */
   uint32_t *shared; /* by item: its number among the shared items, or TS_NONE */
   uint32_t n_shared;
   uint64_t
       *by_access; /* by shared item and kind: the locations that can reach such an access */
-  uint64_t *by_conflict; /* the same for any access that conflicts with that kind */
+  uint64_t *by_conflict; /* like by_access, for any access that conflicts with the kind */
   uint32_t *first_pred, *pred;
   uint64_t *seen; /* the result of the last search */
   uint32_t *stack;
@@ -49,7 +49,7 @@ struct conflict_builder {
   struct budget *budget;
   struct backward_reach reach;
   uint64_t *row;
-  struct hash_table table; /* of the sets */
+  struct hash_table table; /* finds sets by their contents */
 };
 
 /* ---- backward searches ---- */

@@ -20,7 +20,7 @@ struct conflict {
    * those of a cycle, share a bit (coarse_sets.c). */
   uint32_t *bit;
   uint32_t visible_bit; /* the last bit: the step is visible to a property, or closes a cycle */
-  uint32_t words;       /* of a set */
+  uint32_t words;       /* the length of a set */
   uint64_t *set;        /* the distinct sets, the empty one first */
   uint64_t n_sets, capacity;
   /* Set numbers by step, for when it is enabled, disabled, or a receive that does not match the

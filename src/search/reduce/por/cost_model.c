@@ -14,7 +14,7 @@
 enum {
   RECENT = 8192,        /* counts are halved when they reach this */
   FIRST_JUDGE = 16384,  /* states; later judgements follow at four times as many, */
-  NEXT_JUDGE = 1 << 22, /* or after this many more */
+  NEXT_JUDGE = 1 << 22, /* the most states between two judgements */
   /* one more note is required per this many states before the first judgement */
   STATES_PER_NOTE = 2048,
   /* Examined steps that force an early judgement, and how many more for each earlier state.
@@ -24,7 +24,7 @@ enum {
   EVENT = 110,           /* examined steps that take as long as an event */
   OFTEN = 32,            /* success in fewer than one of this many tries is rare */
   STATES = 10,           /* states saved for each skipped state that stays unreached */
-  STATES_STUBBORN = 2,   /* the same for stubborn sets, as complete searches show */
+  STATES_STUBBORN = 2,   /* replaces STATES for stubborn sets, as complete searches show */
   MIN_LOST = 3,          /* unreached ends of walks that may_pay() assumes at least */
   RARE_FACTOR = 10,      /* factor on the states saved if success is rare */
   CHEAP = EVENT / 2,     /* examined steps per state that are tolerated if success is rare */

@@ -34,7 +34,7 @@ struct strategy_cost {
   uint64_t nothing;          /* notes for which no event had been skipped after all */
   uint64_t noted, unreached; /* targets of skipped events: noted, and not reached so far */
   double noted_before,
-      unreached_before; /* the same from earlier periods, with decaying weight */
+      unreached_before; /* `noted` and `unreached` of earlier periods, with decaying weight */
   bool stopped;
 };
 
@@ -53,7 +53,7 @@ struct cost_model {
   unsigned tries;       /* the strategies to try in the current state, 1 << strategy */
   bool always;          /* no strategy is ever idle or stopped */
   bool follows;         /* it neither notes nor judges; the caller sets `stopped` */
-  uint64_t full_states, full_events; /* of recent full expansions */
+  uint64_t full_states, full_events; /* count the recent full expansions */
   uint64_t judged;                   /* when the strategies were last judged */
   uint32_t walks, lost;              /* walks since then, and their ends not reached so far */
   uint32_t n_notes;

@@ -21,7 +21,7 @@ struct dependency_key {
 
 struct dependency_bounds {
   uint64_t *lower;    /* the locations needed in every state with this key */
-  uint64_t *upper;    /* those needed in some such state */
+  uint64_t *upper;    /* the locations needed in some state with this key */
   uint64_t undecided; /* a bit for each step that may need more than `lower` */
 };
 

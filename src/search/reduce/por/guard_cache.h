@@ -43,7 +43,7 @@ struct guard_cache {
   uint32_t *evaluated;     /* by guard: `stamp` if it was evaluated in this state */
   bool *holds;             /* by guard: the result */
   uint32_t *first;         /* by guard: its first test */
-  struct guard_test *test; /* of all guards */
+  struct guard_test *test; /* the tests of all guards */
   uint32_t n_tests, n_terms, n_guards;
   uint32_t stamp;
   bool is_logging; /* queries are being logged */

@@ -19,8 +19,8 @@ struct guard_effects {
   uint32_t n_known, known_slot[EFFECTS_MAX_KNOWN];
   int32_t known_value[EFFECTS_MAX_KNOWN];
   /* Set by guard_effects_open(): */
-  bool is_analysed; /* its slots are known and few; otherwise any step may change it */
-  bool is_simple;   /* it compares slots only with constants */
+  bool is_analysed; /* the guard's slots are known and few; otherwise any step may change it */
+  bool is_simple;   /* the guard compares slots only with constants */
   uint32_t n, slot[EFFECTS_MAX_SLOTS];
   uint32_t n_consts;
   int32_t constant[EFFECTS_MAX_CONSTS];

@@ -42,14 +42,14 @@ enum {
 
 struct choice {
   uint32_t events;
-  uint64_t set; /* of process bits (process_view.h) */
+  uint64_t set; /* process bits (process_view.h) */
 };
 
 /* The processes that a set must include along with one process. */
 struct need {
-  uint32_t stamp;     /* of the state for which the next three members are valid */
+  uint32_t stamp;     /* identifies the state for which the next three members are valid */
   uint64_t lower;     /* the processes that are certainly needed */
-  uint64_t upper;     /* those that may be needed */
+  uint64_t upper;     /* the processes that may be needed */
   uint64_t undecided; /* the steps that cause the difference (dependencies.h) */
   uint64_t closure;   /* the closure of this process, once computed */
 };
@@ -59,19 +59,19 @@ struct reduction {
   const struct ts_shape *shape;     /* points to `renumbered` */
   const struct ts_control *control; /* NULL: no facts are known, and nothing is reduced */
   struct ts_control fair;           /* under fairness, `control` points to this copy, */
-  struct ts_step *fair_step;        /* which has these steps */
+  struct ts_step *fair_step;        /* the steps of `fair` */
   struct budget *budget;
   struct relations *relations;
   struct conflict *conflict;
   struct stubborn *stubborn;
   struct dependencies *dependencies;
   uint32_t n_stubborn;      /* sets found in this state */
-  uint32_t words;           /* of a set of actions */
+  uint32_t words;           /* the length of a set of actions */
   uint64_t *others;         /* by process: the actions in which it takes no part */
   struct process_view view; /* the processes of the current state */
   struct guard_cache guards;
   struct choice_cache cache;
-  bool has_facts; /* they hold in the current state */
+  bool has_facts; /* the facts of `control` hold in the current state */
   bool has_view;  /* `view` was read from the current state */
   struct need need[PROCESS_BITS];
   uint64_t *skip;        /* the actions to skip, as last returned */

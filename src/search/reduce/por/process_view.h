@@ -20,18 +20,18 @@ enum { PROCESS_BITS = 64 }; /* the last one is reserved for visibility */
 
 /* Reads one of several processes that differ in their tag, so that at most one is live. */
 struct location_reader {
-  uint32_t begin, end;    /* these processes */
+  uint32_t begin, end;    /* the range of processes that it reads */
   uint32_t process;       /* the one that was live last, to which the other members apply */
-  bool is_plain;          /* they suffice */
+  bool is_plain;          /* the members below suffice to read the location */
   bool is_long;           /* the location has two bytes */
   uint32_t offset, first; /* the location is `first` plus the number at `offset` */
   uint32_t live, number;  /* live if the byte at `live` exceeds `number`, */
-  uint32_t tag_at, tag;   /* and that at `tag_at` is `tag`; TS_NONE: no condition */
+  uint32_t tag_at, tag;   /* the byte at `tag_at` must also be `tag`; TS_NONE: no condition */
 };
 
 struct view_step { /* one step of an action */
   uint32_t step, process, from;
-  uint32_t location_bit; /* of `from`; unless the view is wide, this is the process bit */
+  uint32_t location_bit; /* the bit of `from`; unless the view is wide, the process bit */
   uint64_t bit;          /* the step's bit among those of its location; 0 beyond the first 64 */
 };
 

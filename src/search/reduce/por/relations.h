@@ -23,7 +23,7 @@ struct step_matrix {
 enum {
   MAX_INDEX_KEYS = 2,
   RELATIONS_MAX_STEPS = 4096, /* with more there are no rows, since their size is quadratic */
-  RELATIONS_MAX_WORDS = RELATIONS_MAX_STEPS / 64 + 1, /* of a row */
+  RELATIONS_MAX_WORDS = RELATIONS_MAX_STEPS / 64 + 1, /* the longest row */
   RELATIONS_MAX_WORK =
       60000000 /* operations for computing all rows; beyond that, they are dropped */
 };
@@ -44,14 +44,14 @@ struct relations {
   const struct ts_shape *shape;
   const struct ts_control *control;
   struct budget *budget;
-  uint32_t words; /* of a row; 0: there are no rows, as they take too much memory or work */
+  uint32_t words; /* a row's length; 0: no rows, as they take too much memory or work */
   uint64_t work;  /* spent on the rows */
   struct index_keys *step_keys, *guard_keys;
   uint32_t n_conflict_rows, n_guard_rows; /* including the rows for elements */
   struct step_matrix conflicts;           /* by step: the steps that do not accord with it */
   /* By step: those that may enable it, whatever blocks it. Empty for a timeout step. */
   struct step_matrix enablers;
-  struct step_matrix mismatch_enablers; /* by receive: the same, if its channel is not empty */
+  struct step_matrix mismatch_enablers; /* by receive: `enablers` if its channel is not empty */
   struct step_matrix guard_enablers;    /* by guard: the steps that may make it true */
   struct step_matrix incoming;          /* by location: the steps that lead there */
   struct step_matrix reachable;         /* by location: the steps reachable from there */

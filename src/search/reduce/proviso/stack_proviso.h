@@ -14,7 +14,7 @@
 #include "search/stack/on_stack.h"
 
 struct reduced_segment {
-  uint64_t depth; /* of its first state */
+  uint64_t depth; /* the depth of its first state */
   uint64_t n;     /* its states; at least one */
 };
 
