@@ -1,4 +1,10 @@
-/* encoding_properties.c - translates properties and claims into vertices. See encoding.h. */
+/* encoding_properties.c - translates properties and claims into vertices. See encoding.h.
+ *
+ * A vertex is made in three steps: the machine evaluates expressions to terms, encoding_push()
+ * adds arcs to those, and graph_add() takes the arcs since `mark`. A renaming may exchange only
+ * vertices of equal labels. So a unique label, such as the vertex's own number, demands that
+ * every renaming preserves the condition. `atom` always holds the terms of a claim's atoms.
+ */
 #include "ir/symmetry/encoding.h"
 
 #include "ir/symmetry/encoding_labels.h"
@@ -15,6 +21,7 @@ void encoding_add_property(struct encoding *e, const struct ir_property *p) {
   graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_PROPERTY, p->is_assertion), mark);
 }
 
+/* Adds what an edge or the start of a claim writes to its variables, with a unique label. */
 static void add_change(struct encoding *e, uint32_t index) {
   const struct ir_change *change = &e->network->model->changes.at[index];
   const uint32_t mark = e->graph.pending.n;
@@ -48,22 +55,24 @@ static bool is_parallel(const struct claim_edge *a, const struct claim_edge *b) 
          a->change == b->change;
 }
 
-/* Adds, with a label of its own, the condition of each set of parallel edges. */
+/* Adds a vertex with a unique label for each set of parallel edges: the disjunction of their
+ * conditions. A renaming may thus exchange such edges. `c` may be NULL. */
 static void add_automaton(struct encoding *e, const struct claim *c, const uint32_t *atom) {
   struct terms *t = &e->network->terms;
   for (uint32_t i = 0; c != NULL && i < c->first[c->n_states]; i++) {
     const struct claim_edge *edge = &c->edge[i];
-    const uint32_t mark = e->graph.pending.n, top = t->stack.n;
+    const uint32_t mark = e->graph.pending.n, first_term = t->stack.n;
     uint32_t first = c->first[edge->from];
     while (!is_parallel(&c->edge[first], edge))
       first++;
     terms_spend(t, c->first[edge->from + 1] - c->first[edge->from]);
-    if (first < i)
+    if (first < i) /* an earlier edge has added this set */
       continue;
     for (uint32_t k = i; k < c->first[edge->from + 1]; k++)
       if (is_parallel(&c->edge[k], edge))
         push_cubes(t, &c->edge[k], atom);
-    encoding_push(e, ROLE_CONDITION, 0, encoding_number(e, term_junction(t, IR_OR, top)));
+    encoding_push(e, ROLE_CONDITION, 0,
+                  encoding_number(e, term_junction(t, IR_OR, first_term)));
     graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_CLAIM, e->graph.vertex.n), mark);
     if (edge->change != 0)
       add_change(e, edge->change - 1);
@@ -93,6 +102,7 @@ static void pin_atoms(struct encoding *e, const struct claim *c, uint64_t tolera
   }
 }
 
+/* Fills in `atom`, and leaves the model errors of all atoms in the machine's `faults`. */
 static void evaluate_atoms(struct encoding *e, const struct claim *c, uint32_t *atom) {
   machine_begin(e->machine, NULL, NULL);
   for (uint32_t i = 0; i < c->n_atoms; i++)
@@ -100,7 +110,8 @@ static void evaluate_atoms(struct encoding *e, const struct claim *c, uint32_t *
         machine_condition(e->machine, e->network->model->atoms.at[c->first_atom + i].condition);
 }
 
-/* A search may run the claim, its generalised form or its stutter closure. */
+/* Adds every automaton that a search may run: the claim, its stutter closure, and their
+ * generalised forms. */
 void encoding_add_claim(struct encoding *e, uint32_t index) {
   const struct claim *c = &e->network->model->claims.at[index];
   const uint32_t mark = e->graph.pending.n;
@@ -119,11 +130,12 @@ void encoding_add_claim(struct encoding *e, uint32_t index) {
 }
 
 /* The vertex has the two conditions that invariant_wait() tests: some edge leaves, and some
- * edge waits. The test for vacuity looks at each of its claims alone. */
+ * edge waits. All invariants have one label, so renamings may exchange them. That is wrong if
+ * an atom can fail, or for a claim of the test for vacuity, which looks at each one alone. */
 uint32_t encoding_add_invariant(struct encoding *e, uint32_t index) {
   const struct claim *c = &e->network->model->claims.at[index];
   struct terms *t = &e->network->terms;
-  const uint32_t mark = e->graph.pending.n, top = t->stack.n;
+  const uint32_t mark = e->graph.pending.n, first_term = t->stack.n;
   uint32_t atom[64] = {0};
   evaluate_atoms(e, c, atom);
   if (has_faults(&e->machine->faults) || c->condition != NULL) {
@@ -134,7 +146,8 @@ uint32_t encoding_add_invariant(struct encoding *e, uint32_t index) {
     for (uint32_t i = c->first[c->initial]; i < c->first[c->initial + 1]; i++)
       if (invariant_edge_waits(c, &c->edge[i]) == waits)
         push_cubes(t, &c->edge[i], atom);
-    encoding_push(e, ROLE_CONDITION, waits, encoding_number(e, term_junction(t, IR_OR, top)));
+    encoding_push(e, ROLE_CONDITION, waits,
+                  encoding_number(e, term_junction(t, IR_OR, first_term)));
   }
   return graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_INVARIANT, 0), mark);
 }

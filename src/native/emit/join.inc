@@ -8,32 +8,34 @@
  * first failed assertion, and the processes that have moved. A state that is found there is not
  * expanded again. The table is emptied for each sequence, and whenever it is full.
  *
- * A state that is found may also be an ancestor of itself, so that the sequence never ends. The
- * exploration is depth-first, so an entry is an ancestor of the current state as long as the
- * unexpanded state below it on the stack is still waiting. That state's `mark` is 1 + the first
- * entry made above it, which tells it from a later state at the same height. Without such a
- * state, no other path is left to reach this one, and it is not recorded.
+ * A state that is found may also be its own ancestor, so that the sequence never ends. To see
+ * that, an entry refers to its *waiting* state: the nearest unexpanded one below it on the
+ * stack. The exploration is depth-first, so the entry is an ancestor of the current state until
+ * the waiting state is expanded. That state's `mark` is 1 + the first entry made above it, which
+ * tells it from a later state at the same height. If nothing waits, no other path is left to
+ * reach a state, and it is not recorded.
  *
- * The generator defines JOINED, the capacity of the table, which is a power of two,
- * JOINS_NOW and MAY_RELAY.
+ * The generator defines JOINED, the table's capacity, a power of two, and JOINS_NOW, which is
+ * false while --check join wants all paths. Sections MOVERS are printed if a path may contain a
+ * rendezvous, and RELAYS if its receiver may pass control on (common/runtime_text.c).
  */
 struct joined {
 //@ MOVERS
   uint64_t movers;
 //@ JOINS
   uint32_t hash, fault;
-  uint16_t self, below; /* below: the height of the waiting state */
-  uint16_t next;        /* 1 + the next entry of its bucket, or 0 */
+  uint16_t self, waiting; /* the process in control; the waiting state's index in `held` */
+  uint16_t next;          /* 1 + the next entry of its bucket, or 0 */
 };
 
 struct joins {
   uint32_t mask; /* the number of buckets in use, minus 1 */
-  uint16_t *bucket; /* each of these has JOINED elements */
-  struct joined *entry;
-  uint8_t *rows;
+  uint16_t *bucket; /* [JOINED]: 1 + the bucket's first entry, or 0 */
+  struct joined *entry; /* [JOINED]; run->n_joined are in use */
+  uint8_t *rows; /* by entry: its state */
 };
 
-/* The multiplications do not wait for each other. */
+/* Hashes a row. The words are multiplied independently, so the CPU can overlap them. */
 static uint32_t hash_held(const struct run *run, const uint8_t *s) {
   uint64_t hash = 0;
   uint32_t i;
@@ -50,8 +52,8 @@ static void link_joined(struct joins *t, uint32_t i) {
   *bucket = (uint16_t)(i + 1);
 }
 
-/* Makes space for one more entry. The buckets grow with the entries, so that a short sequence
- * has few to clear. */
+/* Makes space for one more entry, if need be by emptying the table. The buckets grow with the
+ * entries, so that a short sequence has few to clear. */
 static void reserve_joined(struct run *run) {
   struct joins *const t = run->joins;
   uint32_t i;
@@ -99,7 +101,7 @@ static uint32_t find_joined(const struct run *run, const struct held *h, const u
 static NOINLINE int32_t joins_earlier(struct run *run, const struct held *h, const uint8_t *s) {
   struct joins *const t = run->joins;
   struct joined *j;
-  uint32_t below = run->top - 1, hash, i;
+  uint32_t below = run->top - 1, hash, i; /* below: 1 + the waiting state's index, or 0 */
   while (below > 0 && run->held[below - 1].expanded)
     below--;
   if ((below == 0 && run->n_joined == 0) || !JOINS_NOW || (run->trace && run->trace->guide))
@@ -114,9 +116,9 @@ static NOINLINE int32_t joins_earlier(struct run *run, const struct held *h, con
   hash = hash_held(run, s);
   i = run->n_joined > 0 ? find_joined(run, h, s, hash) : 0;
   if (i > 0) {
-    const struct held *const waiting = &run->held[t->entry[i - 1].below];
+    const struct held *const waiting = &run->held[t->entry[i - 1].waiting];
     if (waiting < h && !waiting->expanded && waiting->mark > 0 && waiting->mark <= i)
-      never_ends(run, h, s);
+      never_ends(run, h, s); /* the entry is an ancestor of h; may set stops_joining */
 //@ RELAYS
     if (run->stops_joining)
       return 0;
@@ -131,7 +133,7 @@ static NOINLINE int32_t joins_earlier(struct run *run, const struct held *h, con
   j->hash = hash;
   j->fault = h->fault;
   j->self = (uint16_t)h->self;
-  j->below = (uint16_t)below;
+  j->waiting = (uint16_t)below;
 //@ MOVERS
   j->movers = h->movers;
 //@ JOINS

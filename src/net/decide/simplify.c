@@ -1,5 +1,9 @@
 /* simplify.c - simplifies CTL and LTL queries. See simplify.h.
  *
+ * A condition that is proved constant is replaced by its value. In CTL, constants are then
+ * folded, and what is under no temporal operator is evaluated in the initial marking. In LTL,
+ * the claim loses the edges that contradict a constant. search/PROOFS.md justifies the rules.
+ *
  * Formulas are never changed in place, and new nodes are in the net's arena, so an engine may
  * keep a formula that it has begun with.
  */
@@ -9,9 +13,9 @@
 
 #include <string.h>
 
-struct pruned { /* claim */
-  uint64_t constants;
-  bool *is_useful;
+struct pruned_claim {
+  uint64_t constants; /* the atoms that were known to be constant at the last pruning */
+  bool *is_useful;    /* [state of the claim], followed by as much scratch space */
 };
 
 struct simplifier {
@@ -22,13 +26,13 @@ struct simplifier {
   struct {
     struct net_query *at;
     uint32_t n, capacity;
-  } condition;
-  struct pair_map number;  /* of a term among them */
-  bool *is_needed;         /* [condition] */
-  struct pruned *pruned;   /* [formula] */
-  struct net_query *query; /* that is being simplified */
-  const struct net_ctl *given;
-  bool value; /* of that */
+  } condition;           /* complete after simplify_open(); `conditions` then points to it */
+  struct pair_map index; /* from a term to its place in `condition` */
+  bool *is_needed;       /* [condition]: an open formula has it; NULL while opening */
+  struct pruned_claim *pruned; /* [formula] */
+  struct net_query *query;     /* the formula that is being simplified */
+  const struct net_ctl *given; /* a part of it whose initial value is known, or NULL */
+  bool given_value;
 };
 
 static const struct net_term numbers[] = {{.kind = NET_CONST}, {.kind = NET_CONST, .value = 1}},
@@ -39,12 +43,13 @@ static const struct net_ctl ctl_false = {.kind = CTL_TERM, .term = &numbers[0]},
 
 /* ---- conditions ---- */
 
-/* Its kind is NET_ALWAYS if it holds initially. It is added if it is new. */
+/* Finds or adds the query whether the term ever changes its value, and marks it as needed. Its
+ * kind is NET_ALWAYS if the term holds initially, and otherwise NET_POSSIBLE. */
 static const struct net_query *condition_of(struct simplifier *s, const struct net_term *term) {
-  uint32_t i = pair_map_find(&s->number, (uintptr_t)term, 0);
+  uint32_t i = pair_map_find(&s->index, (uintptr_t)term, 0);
   if (i == PAIR_MAP_NONE) {
     const bool holds = net_evaluate(s->model->fire, term, s->initial) != 0;
-    pair_map_add(s->arena, &s->number, (uintptr_t)term, 0, i = s->condition.n);
+    pair_map_add(s->arena, &s->index, (uintptr_t)term, 0, i = s->condition.n);
     *ARENA_PUSH(s->arena, &s->condition) =
         (struct net_query){.kind = holds ? NET_ALWAYS : NET_POSSIBLE, .term = term};
   }
@@ -53,27 +58,28 @@ static const struct net_query *condition_of(struct simplifier *s, const struct n
   return &s->condition.at[i];
 }
 
-static void need(struct simplifier *s, const struct net_ctl *f) {
+/* EX counts as the condition `alive`, since combine() may turn it into that. */
+static void mark_needed(struct simplifier *s, const struct net_ctl *f) {
   for (; f != NULL; f = f->a) {
     if (f->kind == CTL_EX || (f->kind == CTL_TERM && f->term->kind != NET_CONST))
       condition_of(s, f->kind == CTL_EX ? &alive : f->term);
-    need(s, f->b);
+    mark_needed(s, f->b);
   }
 }
 
-static void need_all(struct simplifier *s) {
+static void mark_all_needed(struct simplifier *s) {
   for (const struct net_query *q = s->formulas->query; q < s->formulas->query + s->formulas->n;
        q++) {
     if (net_query_is_open_formula(q) && q->kind == NET_CTL)
-      need(s, q->ctl);
+      mark_needed(s, q->ctl);
     for (uint32_t i = 0;
          q->kind == NET_LTL && q->answer == NET_UNKNOWN && i < q->claim->n_atoms; i++)
       condition_of(s, q->atom[i].holds);
   }
 }
 
-/* The formula that is being simplified then rests on the proof. */
-static bool is_proved(struct simplifier *s, const struct net_query *condition) {
+/* True if the condition is proved constant. Then records that s->query rests on this proof. */
+static bool use_proof(struct simplifier *s, const struct net_query *condition) {
   if (net_technique_is_proof(condition->technique) && condition->technique > s->query->proof)
     s->query->proof = condition->technique;
   return net_technique_is_proof(condition->technique);
@@ -85,41 +91,47 @@ static const struct net_ctl *constant(bool value) {
   return value ? &ctl_true : &ctl_false;
 }
 
-static bool is(const struct net_ctl *f, bool value) {
+static bool equals(const struct net_ctl *f, bool value) {
   return f == constant(value);
 }
 
+static bool is_until(const struct net_ctl *f) {
+  return f->kind == CTL_EU || f->kind == CTL_AU;
+}
+
 static bool is_constant(const struct net_ctl *f) {
-  return is(f, false) || is(f, true);
+  return equals(f, false) || equals(f, true);
 }
 
 /* True if some reachable marking is known to give the formula this value. */
-static bool is_seen(struct simplifier *s, const struct net_ctl *f, bool value) {
+static bool has_witness(struct simplifier *s, const struct net_ctl *f, bool value) {
   if (f->kind == CTL_TERM) {
     const struct net_query *c = f->term->kind == NET_CONST ? NULL : condition_of(s, f->term);
     return c != NULL &&
            ((c->kind == NET_ALWAYS) == value || c->answer == (value ? NET_TRUE : NET_FALSE));
   }
   if (f->kind == CTL_NOT)
-    return is_seen(s, f->a, !value);
+    return has_witness(s, f->a, !value);
   if (f->kind == (value ? CTL_OR : CTL_AND))
-    return is_seen(s, f->a, value) || is_seen(s, f->b, value);
-  return f->kind > CTL_EX && value && is_seen(s, f->b, true);
+    return has_witness(s, f->a, value) || has_witness(s, f->b, value);
+  return is_until(f) && value && has_witness(s, f->b, true);
 }
 
-/* The operator of `f` on other operands, which are simplified already. */
+/* Applies the operator of `f` to operands that are simplified already, and folds constants,
+ * double negations and nested untils. Returns `f` itself if nothing has changed. */
 static const struct net_ctl *combine(struct simplifier *s, const struct net_ctl *f,
                                      const struct net_ctl *a, const struct net_ctl *b) {
-  const bool is_or = f->kind == CTL_OR, is_until = f->kind > CTL_EX;
+  const bool is_or = f->kind == CTL_OR;
   if (f->kind == CTL_NOT && (is_constant(a) || a->kind == CTL_NOT))
-    return is_constant(a) ? constant(is(a, false)) : a->a;
+    return is_constant(a) ? constant(equals(a, false)) : a->a;
   if ((is_or || f->kind == CTL_AND) && (is_constant(a) || is_constant(b)))
-    return is(a, is_or) || is(b, !is_or) ? a : b;
+    return equals(a, is_or) || equals(b, !is_or) ? a : b;
   if (f->kind == CTL_EX && is_constant(a))
-    return is(a, true) ? &can_move : a;
-  if (is_until && (is_constant(b) || is(a, false) || (b->kind == CTL_EU && is(b->a, true))))
+    return equals(a, true) ? &can_move : a;
+  if (is_until(f) &&
+      (is_constant(b) || equals(a, false) || (b->kind == CTL_EU && equals(b->a, true))))
     return b;
-  if (is_until && is(a, true) && (b->kind == CTL_AU || b->kind == f->kind))
+  if (is_until(f) && equals(a, true) && (b->kind == CTL_AU || b->kind == f->kind))
     return combine(s, f, a, b->b);
   if (a == f->a && b == f->b)
     return f;
@@ -128,45 +140,51 @@ static const struct net_ctl *combine(struct simplifier *s, const struct net_ctl 
   return made;
 }
 
-/* With `is_initial`, the result need be right only in the initial marking. */
+/* Simplifies bottom-up. With `is_initial`, the result need be right only in the initial
+ * marking. The operands of a temporal operator must be right in all reachable ones. */
 static const struct net_ctl *rewrite(struct simplifier *s, const struct net_ctl *f,
                                      bool is_initial) {
   if (f == NULL || (is_initial && f == s->given))
-    return f == NULL ? NULL : constant(s->value);
+    return f == NULL ? NULL : constant(s->given_value);
   if (f->kind == CTL_TERM && f->term->kind == NET_CONST)
     return constant(f->term->value != 0);
   if (f->kind == CTL_TERM) {
     const struct net_query *c = condition_of(s, f->term);
-    return is_initial || is_proved(s, c) ? constant(c->kind == NET_ALWAYS) : f;
+    return is_initial || use_proof(s, c) ? constant(c->kind == NET_ALWAYS) : f;
   }
-  const bool stays = is_initial && f->kind < CTL_EX;
-  const struct net_ctl *a = rewrite(s, f->a, stays), *b = rewrite(s, f->b, stays);
+  const bool is_temporal = f->kind == CTL_EX || is_until(f);
+  const struct net_ctl *a = rewrite(s, f->a, is_initial && !is_temporal);
+  const struct net_ctl *b = rewrite(s, f->b, is_initial && !is_temporal);
   f = combine(s, f, a, b);
-  if (f->kind == CTL_TERM || (is_initial && !stays && f == b))
+  /* A new term, or an operand that has lost its temporal operator, may simplify further. */
+  if (f->kind == CTL_TERM || (is_initial && is_temporal && f == b))
     return rewrite(s, f, is_initial);
-  if (!is_initial || f->kind <= CTL_EX)
+  if (!is_initial || !is_until(f))
     return f;
-  if (f->kind == CTL_EU && is(f->a, true) && is_seen(s, f->b, true))
+  if (f->kind == CTL_EU && equals(f->a, true) && has_witness(s, f->b, true))
     return constant(true);
-  const bool is_now = (f->a->kind == CTL_TERM && is(rewrite(s, f->a, true), false)) ||
-                      (f->b->kind == CTL_TERM && is(rewrite(s, f->b, true), true));
-  return is_now ? rewrite(s, f->b, true) : f;
+  /* If a is false or b is true in the initial marking, a U b has the value of b there. */
+  const bool ends_at_once = (f->a->kind == CTL_TERM && equals(rewrite(s, f->a, true), false)) ||
+                            (f->b->kind == CTL_TERM && equals(rewrite(s, f->b, true), true));
+  return ends_at_once ? rewrite(s, f->b, true) : f;
 }
 
 void simplify_given(struct simplifier *s, struct net_query *query, const struct net_ctl *part,
                     bool value) {
   s->query = query;
   s->given = part;
-  s->value = value;
+  s->given_value = value;
   query->ctl = rewrite(s, query->ctl, true);
   if (is_constant(query->ctl))
-    net_queries_decide(s->formulas, query, is(query->ctl, true) ? NET_TRUE : NET_FALSE,
+    net_queries_decide(s->formulas, query, equals(query->ctl, true) ? NET_TRUE : NET_FALSE,
                        query->proof);
 }
 
 /* ---- LTL ---- */
 
-/* Keeps the states that can reach a marked edge into a kept state, until none is lost. */
+/* Keeps in `is_useful` the states that can reach an error or an accepting cycle, if the atoms
+ * `ones` are always true and `zeros` always false. Each round keeps those that reach an error,
+ * or a marked edge into a state that the round before has kept. */
 static void prune(const struct claim *c, uint64_t ones, uint64_t zeros, bool *is_useful) {
   bool *reaches = is_useful + c->n_states;
   for (bool has_lost = true; has_lost; memcpy(is_useful, reaches, c->n_states)) {
@@ -186,12 +204,12 @@ static void prune(const struct claim *c, uint64_t ones, uint64_t zeros, bool *is
 }
 
 static void simplify_claim(struct simplifier *s, struct net_query *query) {
-  struct pruned *pruned = &s->pruned[query - s->formulas->query];
+  struct pruned_claim *pruned = &s->pruned[query - s->formulas->query];
   uint64_t constants = 0, ones = 0;
   s->query = query;
   for (uint32_t i = 0; i < query->claim->n_atoms; i++) {
     const struct net_query *c = condition_of(s, query->atom[i].holds);
-    constants |= (uint64_t)is_proved(s, c) << i;
+    constants |= (uint64_t)use_proof(s, c) << i;
     ones |= (uint64_t)(c->kind == NET_ALWAYS) << i;
   }
   if (constants != pruned->constants) {
@@ -216,9 +234,9 @@ void simplify_all(struct simplifier *s) {
     else if (net_query_is_open_formula(q))
       simplify_claim(s, q);
   memset(s->is_needed, false, s->condition.n);
-  need_all(s);
+  mark_all_needed(s);
   for (uint32_t i = 0; i < s->condition.n; i++)
-    if (!s->is_needed[i]) /* neither true nor false */
+    if (!s->is_needed[i]) /* NET_NUMBER closes it without calling it true or false */
       net_queries_decide(s->conditions, &s->condition.at[i], NET_NUMBER, NET_BY_SEARCH);
 }
 
@@ -230,9 +248,9 @@ struct simplifier *simplify_open(struct net_queries *formulas, struct net_querie
                            .model = model,
                            .initial = net_initial(model),
                            .arena = arena,
-                           .pruned = ARENA_ARRAY(arena, formulas->n, struct pruned)};
+                           .pruned = ARENA_ARRAY(arena, formulas->n, struct pruned_claim)};
   condition_of(s, &alive);
-  need_all(s);
+  mark_all_needed(s);
   s->is_needed = ARENA_ARRAY(arena, s->condition.n, bool);
   net_queries_begin(conditions, model, s->condition.at, s->condition.n);
   for (uint32_t i = 0; i < formulas->n; i++) {

@@ -17,15 +17,15 @@ struct simplifier *simplify_open(struct net_queries *formulas, struct net_querie
 /* Replaces each open CTL formula by one with the same value in the initial marking, and answers
  * those that become constant. Conditions that no open formula has any more are closed. */
 void simplify_all(struct simplifier *);
-/* Does so for one formula, given the value there of a part that is under no temporal operator.
- */
+/* Simplifies one CTL formula likewise. Unless `part` is NULL, it is a subformula under no
+ * temporal operator, and has this value in the initial marking. */
 void simplify_given(struct simplifier *, struct net_query *, const struct net_ctl *part,
                     bool value);
 
 /* By state of an LTL query's claim: false if the constant conditions let it accept nothing. */
 const bool *simplify_useful(const struct simplifier *, const struct net_query *);
 
-/* True if the edge reads some letter in which these atoms are true, and these false. */
+/* True if the edge reads some letter in which the atoms `ones` are true, and `zeros` false. */
 static inline bool simplify_may_take(const struct claim_edge *e, uint64_t ones,
                                      uint64_t zeros) {
   for (uint32_t k = 0; k < e->n_cubes; k++)
