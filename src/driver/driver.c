@@ -110,8 +110,9 @@ static bool load_failed(struct driver *d) {
 }
 
 /* Loads the model and makes the plan. On failure, the outcome holds the reason. A resumed
- * search takes its statement merging and its kind of plan from the checkpoint, so that it meets
- * the same states. Its options may lack a --underlying-net that its writer did not need. */
+ * search takes its statement merging, its use of premises and its kind of plan from the
+ * checkpoint, so that it meets the same states. Its options may lack a --underlying-net that
+ * its writer did not need. */
 static bool load(struct driver *d) {
   struct loaded *l = &d->loaded;
   const bool names_underlying = d->plan.o->value[OPTION_UNDERLYING_NET].given;
@@ -131,8 +132,12 @@ static bool load(struct driver *d) {
       why = refusal;
     if (why != NULL)
       return job_refuse(&d->job, why);
-    if (d->checkpoint.resume != NULL)
+    if (d->checkpoint.resume != NULL) {
       l->merging = (enum ts_merging)d->checkpoint.stage.merging;
+      l->how.premises = (enum premises_use)d->checkpoint.stage.premises;
+    } else if (!methods_take_pairs(&d->plan.methods, d->plan.o)) {
+      l->how.premises = PREMISES_TRANSLATED;
+    }
     l->how.ignores_assertions = d->plan.mode.omits_assertions;
     l->reserve_slots = IR_MAX_LIVE;
     l->how.legacy.keeps_formula_numbers = d->keeps_formula_numbers;

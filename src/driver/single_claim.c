@@ -45,7 +45,8 @@ bool single_claim_open(struct loaded *l, const struct options *o, struct ts **pr
   if (claim == NULL)
     return !requests_claim(o) || loaded_fail(l, EXIT_INVALID, "the model has no such claim");
   *product = ts_product_open(l->ts, claim, l->budget, &why);
-  return *product != NULL || loaded_fail(l, EXIT_INCONCLUSIVE, "%s", why);
+  return *product != NULL ||
+         loaded_fail(l, EXIT_INCONCLUSIVE, "%s: %s", claim->description, why);
 }
 
 /* Uses strongly connected components if the claim can accept cycles, and otherwise

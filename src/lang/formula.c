@@ -24,8 +24,11 @@ enum { MAX_STATES = 4096, MAX_EDGES = 65536 };
 struct atom_reader {
   struct arena *arena;
   const struct language_atoms *atoms;
-  uint32_t n;
-  const char *text[LTL_ATOMS];
+  struct formula_atom {
+    const struct source *text;
+    struct span span;
+  } * at;
+  uint32_t n, capacity;
 };
 
 /* ---- macros ---- */
@@ -103,16 +106,14 @@ static bool read_atom(void *context, struct diag *diag, struct span span, uint32
   struct atom_reader *r = context;
   const char *text = source_squeeze(r->arena, span, UINT32_MAX);
   for (*number = 0; *number < r->n; ++*number)
-    if (strcmp(r->text[*number], text) == 0)
+    if (strcmp(r->at[*number].text->text, text) == 0)
       return true;
-  if (r->n == LTL_ATOMS)
-    return true; /* the parser refuses this number */
   const struct source *part = source_make(r->arena, "formula", text, (uint32_t)strlen(text));
   const bool added = r->atoms->add(r->atoms->context, diag, part, span);
   diag_relocate(diag, part, span);
   if (!added)
     return false;
-  r->text[r->n++] = text;
+  *ARENA_PUSH(r->arena, r) = (struct formula_atom){part, span};
   return true;
 }
 
@@ -124,29 +125,58 @@ static bool selects(void *context, const char *name, size_t length) {
   return false;
 }
 
-/* Parses a formula and makes the claim that accepts the runs that violate it. `is_requested`
+static void push(struct arena *arena, struct language_claims *claims, struct claim *claim) {
+  claim->first_atom = claims->n_atoms;
+  claims->n_atoms += claim->n_atoms;
+  *ARENA_PUSH(arena, claims) = *claim;
+}
+
+/* Stands for a formula that cannot be translated. Its automaton accepts every run, so that
+ * nothing can mistake it for a property that holds. */
+static struct claim too_large(struct arena *arena, struct claim claim, const char *why) {
+  const char *unused = NULL;
+  claim.formula = ltl_node_make(arena, LTL_FALSE, NULL, NULL, (struct span){0});
+  ltl_claim_make(arena, claim.formula, &claim, &unused);
+  claim.n_atoms = 0;
+  claim.has_cycles = true;
+  claim.too_large = why;
+  return claim;
+}
+
+/* Parses a formula and adds the claim that accepts the runs that violate it. `is_requested`
  * says that it comes from the user, not from the model. */
-static bool formula_claim(struct arena *arena, struct diag *diag, const struct source *source,
-                          const struct language_atoms *atoms, struct claim *claim) {
+static bool add_formula(struct arena *arena, struct diag *diag, const struct source *source,
+                        const struct language_atoms *atoms, struct language_claims *claims) {
   struct atom_reader reading = {.arena = arena, .atoms = atoms};
-  const struct ltl_reader reader = {.atom = read_atom, .context = &reading, .selects = selects};
-  const struct span all = {source, 0, source->length};
+  const struct ltl_reader reader = {
+      .atom = read_atom, .context = &reading, .selects = selects, .is_unlimited = true};
   const struct ltl_formula *f =
       ltl_parse(arena, diag, atoms->expanded != NULL ? atoms->expanded : source, &reader);
+  struct premises_atoms copies;
   const char *why = NULL;
   if (f == NULL)
     return false;
-  const char *text = source_squeeze(arena, all, FORMULA_WIDTH);
-  *claim = (struct claim){.name = text,
-                          .description = arena_printf(arena, "ltl %s", text),
-                          .is_requested = true,
-                          .n_atoms = reading.n,
-                          .formula = f->root};
-  short_circuit_prepare(claim);
-  const bool fits = ltl_claim_make(arena, f->root, claim, &why);
-  if (!fits)
-    diag_error(diag, all, "%s", why);
-  return fits;
+  const char *text =
+      source_squeeze(arena, (struct span){source, 0, source->length}, FORMULA_WIDTH);
+  const struct claim named = {.name = text,
+                              .description = arena_printf(arena, "ltl %s", text),
+                              .is_requested = true,
+                              .first_atom = claims->n_atoms,
+                              .n_atoms = reading.n,
+                              .formula = f->root};
+  struct claim claim = named;
+  if (premises_make_claim(arena, f->root, atoms->premises, &claim, &copies, &why))
+    short_circuit_prepare(&claim);
+  else
+    claim = too_large(arena, named, why);
+  for (uint32_t i = 0; i < copies.n; i++) {
+    const struct formula_atom *atom = &reading.at[copies.at[i]];
+    if (!atoms->add(atoms->context, diag_open(arena), atom->text, atom->span))
+      return false;
+  }
+  claims->n_atoms += reading.n + copies.n;
+  *ARENA_PUSH(arena, claims) = claim;
+  return true;
 }
 
 /* Makes a claim of an automaton. Its propositions are expressions of the model's language. */
@@ -173,12 +203,6 @@ static bool automaton_claim(struct arena *arena, struct diag *diag, const struct
   return true;
 }
 
-static void push(struct arena *arena, struct language_claims *claims, struct claim *claim) {
-  claim->first_atom = claims->n_atoms;
-  claims->n_atoms += claim->n_atoms;
-  *ARENA_PUSH(arena, claims) = *claim;
-}
-
 /* Adds the claim of a formula, or one for each automaton of a file: FILE, FILE#2 and so on. A
  * command that runs only one claim skips those with `continues_file`, with a warning. */
 static bool read_claims(struct arena *arena, struct diag *diag, const struct source *source,
@@ -186,12 +210,8 @@ static bool read_claims(struct arena *arena, struct diag *diag, const struct sou
                         bool is_formula) {
   struct claim claim;
   claims->hash = XXH3_64bits_withSeed(source->text, source->length, claims->hash);
-  if (is_formula) {
-    if (!formula_claim(arena, diag, source, atoms, &claim))
-      return false;
-    push(arena, claims, &claim);
-    return true;
-  }
+  if (is_formula)
+    return add_formula(arena, diag, source, atoms, claims);
   uint32_t n = 0;
   for (const struct hoa *hoa = hoa_read(arena, diag, source); hoa != NULL; hoa = hoa->next) {
     if (!automaton_claim(arena, diag, source, hoa, atoms, &claim))
@@ -239,7 +259,8 @@ static void list_conditions(struct arena *arena, const struct language_options *
   for (uint32_t i = 0; i < options->n_conditions; i++) {
     const char *text = options->condition[i];
     struct atom_reader reading = {.arena = arena, .atoms = atoms};
-    const struct ltl_reader reader = {read_atom, &reading, atoms->is_flat, selects};
+    const struct ltl_reader reader = {
+        .atom = read_atom, .context = &reading, .is_flat = atoms->is_flat, .selects = selects};
     if (!conditions_exist_in(arena, text))
       continue;
     const struct ltl_formula *f =
@@ -315,12 +336,14 @@ static bool add_condition(void *context, struct diag *diag, const struct source 
 }
 
 static bool add_claim(const struct language *language, struct ir_model *model,
-                      struct diag *diag, const struct source *source, bool is_formula) {
+                      struct diag *diag, const struct source *source, bool is_formula,
+                      enum premises_use premises) {
   struct ir_context asking = {language, model};
   const struct language_atoms atoms = {
       .context = &asking,
       .add = add_condition,
       .arrows = language->traits & LANGUAGE_ARROWS ? model : NULL,
+      .premises = premises,
       .expanded = is_formula ? formula_expand(language, model, source) : NULL};
   struct language_claims claims = {.n_atoms = model->atoms.n, .hash = model->hash};
   if (!read_claims(model->arena, diag, source, &atoms, &claims, is_formula))
@@ -332,13 +355,14 @@ static bool add_claim(const struct language *language, struct ir_model *model,
 }
 
 bool language_add_formula(const struct language *language, struct ir_model *model,
-                          struct diag *diag, const struct source *source) {
-  return add_claim(language, model, diag, source, true);
+                          struct diag *diag, const struct source *source,
+                          enum premises_use premises) {
+  return add_claim(language, model, diag, source, true, premises);
 }
 
 bool language_add_automaton(const struct language *language, struct ir_model *model,
                             struct diag *diag, const struct source *source) {
-  return add_claim(language, model, diag, source, false);
+  return add_claim(language, model, diag, source, false, PREMISES_IGNORED);
 }
 
 bool language_add_goals(const struct language *language, struct ir_model *model,

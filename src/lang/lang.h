@@ -13,6 +13,7 @@
 
 #include "base/diag.h"
 #include "ir/ir.h"
+#include "lang/ltl/premises.h"
 
 struct mutations;
 struct symbols;
@@ -37,7 +38,8 @@ struct language_options {
   uint32_t n_claims;
   const char *const *formula; /* LTL formulas of the command line, parsed later */
   uint32_t n_formulas;
-  const char *const *goal; /* the expressions of --reachable, likewise */
+  enum premises_use premises; /* of all formulas */
+  const char *const *goal;    /* the expressions of --reachable, likewise */
   uint32_t n_goals;
   /* All claims are replaced by those for their conditions (conditions.h). */
   bool lists_conditions;
@@ -158,7 +160,7 @@ bool language_add_measure(const struct language *, struct ir_model *, struct dia
 /* Parses an LTL formula over this language's expressions, and adds a claim that accepts the
  * runs that violate it. False after errors. */
 bool language_add_formula(const struct language *, struct ir_model *, struct diag *,
-                          const struct source *);
+                          const struct source *, enum premises_use);
 
 /* Adds the claims of the options' goals, and then follows `lists_conditions`. False after
  * errors. */
@@ -172,6 +174,7 @@ struct language_atoms {
   void *context;
   bool (*add)(void *context, struct diag *, const struct source *text, struct span);
   const struct source *expanded; /* to be parsed in place of the formula's text, or NULL */
+  enum premises_use premises;
   bool is_flat;                  /* the language has LANGUAGE_FLAT_LOGIC */
   const struct ir_model *arrows; /* the model, if it has LANGUAGE_ARROWS; or NULL */
 };

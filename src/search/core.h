@@ -18,6 +18,7 @@
 #include "search/watch.h"
 
 #include "store/deferral.h"
+#include "ts/claim.h"
 #include "ts/hash.h"
 
 /* The most rows that are put into the store in one range. */
@@ -207,6 +208,16 @@ struct worker {
 
 static inline bool search_defers(const struct search *s) {
   return store_defers(s->store_kind);
+}
+
+/* The number of the claim's premises that the search enforces; 0 without a claim. */
+static inline uint32_t search_n_pairs(const struct search *s) {
+  return s->shape->product_of == NULL ? 0 : s->shape->product_of->n_pairs;
+}
+
+/* True if a cycle with all marks may still be excluded, by --fairness or by a premise. */
+static inline bool search_needs_fair_cycle(const struct search *s) {
+  return s->options->fairness != SEARCH_UNFAIR || search_n_pairs(s) > 0;
 }
 
 /* As store_deferral.pending(); 0 for other stores. */

@@ -29,7 +29,7 @@ enum engine_needs {
   ENGINE_GETS = 8,      /* the store must be able to return states */
   ENGINE_NUMBERS = 16,  /* and number them */
   ENGINE_ONE_MARK = 32, /* supports only one acceptance mark */
-  ENGINE_FAIR = 64,     /* supports fairness */
+  ENGINE_FAIR = 64,     /* supports fairness, and the pairs of a claim */
   ENGINE_BITS = 256,    /* the store must keep bits */
   ENGINE_AFTER = 128    /* works on the stored states after they were visited */
 };

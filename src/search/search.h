@@ -220,7 +220,8 @@ bool search_walk_next(struct search_walk *);
 /* False if the walk has failed. To leave it before its end is no failure. */
 bool search_walk_close(struct search_walk *);
 
-/* Whether a lasso can be replayed, and its cycle closes and has all acceptance marks. */
+/* Whether a lasso can be replayed, its cycle closes, and the claim accepts it. If the claim has
+ * pairs, the lasso must also violate the formula as it was written. */
 bool search_trail_cycles(const struct ts *, const struct search_trail *, struct budget *);
 
 const char *search_verdict_name(enum search_verdict);     /* "verified" … */

@@ -10,6 +10,10 @@
  * reads or writes, and an edge updates them through ts_code.change. Between two moves of the
  * system, such a claim may pass through *transient* states. Its atoms are evaluated again in
  * each of those, because the variables may have changed.
+ *
+ * The claim of a formula may have *premises* of the form `[] <> trigger -> [] <> response`. If
+ * its automaton leaves them out, they are *pairs* (Streett pairs): a cycle is accepted only if
+ * each pair whose trigger holds in one of its states also has its response hold in one.
  */
 #ifndef CAIRN_TS_CLAIM_H
 #define CAIRN_TS_CLAIM_H
@@ -57,7 +61,30 @@ struct claim_condition {
   uint32_t subject;    /* the index of that property's claim; TS_NONE: safety */
 };
 
+struct budget;
 struct ltl_node;
+
+/* The most premises that a claim lists. Further ones are translated. */
+#define CLAIM_PREMISES 1024u
+
+/* A premise is a claim with its own atoms, one state, and these two edges. */
+enum { CLAIM_TRIGGER, CLAIM_RESPONSE };
+
+/* The letters of an infinite run: n positions, of which those from `start` on repeat. */
+struct claim_lasso {
+  uint32_t n, start;
+  size_t words; /* of a letter, which may have more than 64 atoms */
+  const uint64_t *letter;
+};
+
+/* A formula with its premises, as it was written. */
+struct claim_whole {
+  const struct ltl_node *formula;
+  uint32_t first_atom, n_atoms;
+  /* Sets the formula's value at each position. False if memory ran out. */
+  bool (*evaluate)(const struct ltl_node *, const struct claim_lasso *, struct budget *,
+                   bool *holds);
+};
 
 struct claim {
   enum claim_kind kind;
@@ -101,6 +128,13 @@ struct claim {
    * NULL. Only the members that describe the automaton are set; see claim_generalised(). */
   const struct claim *generalised;
   bool is_generalised; /* this is a result of claim_generalised() */
+  /* The atoms of the premises follow the claim's own. n_pairs is n_premises, or 0 if the
+   * automaton includes them. */
+  const struct claim *premise;
+  uint32_t n_premises, n_pairs;
+  const struct claim_whole *whole; /* NULL without premises */
+  /* Why its formula could not be translated, or NULL. No product can be opened then. */
+  const char *too_large;
   uint32_t n_faults;
   const struct ts_fault *fault;
   /* For --reachable: the expression, which is the only atom; otherwise NULL. A state in which
@@ -124,6 +158,12 @@ static inline bool claim_has_name(const struct claim *claim, const char *name) {
          (claim->alias != NULL && strcmp(claim->alias, name) == 0);
 }
 
+/* The number of atoms that a search reads, from first_atom on: the claim's and its pairs'. */
+static inline uint32_t claim_n_all_atoms(const struct claim *c) {
+  const struct claim *last = c->n_pairs > 0 ? &c->premise[c->n_pairs - 1] : c;
+  return last->first_atom + last->n_atoms - c->first_atom;
+}
+
 /* True of a self-loop that reads every letter. */
 static inline bool claim_edge_waits(const struct claim_edge *e) {
   for (uint32_t k = 0; e->to == e->from && k < e->n_cubes; k++)
@@ -135,7 +175,8 @@ static inline bool claim_edge_waits(const struct claim_edge *e) {
 /* True if every run that reaches this state violates the claim: it is an error state, or a
  * formula accepts from there whatever it reads. */
 static inline bool claim_is_doomed(const struct claim *c, uint32_t state) {
-  for (uint32_t i = c->first[state]; c->kind == CLAIM_FORMULA && i < c->first[state + 1]; i++)
+  const bool is_whole_formula = c->kind == CLAIM_FORMULA && c->n_pairs == 0;
+  for (uint32_t i = c->first[state]; is_whole_formula && i < c->first[state + 1]; i++)
     if (claim_edge_waits(&c->edge[i]) && !c->ignores_finite_runs &&
         (uint32_t)__builtin_popcountll(c->edge[i].marks) == c->n_marks)
       return true;

@@ -10,6 +10,6 @@ ts_lib = static_library('ts', files(
   'check/symmetry_check.c', 'check/audit.c', 'check/lockstep.c', 'check/real_sets.c',
   'describe/explain.c', 'describe/inside.c', 'describe/value.c', 'describe/wording.c',
   'product/backward.c', 'product/claim_sccs.c', 'product/claim_steps.c', 'product/cycle_proviso.c',
-  'product/invariant.c', 'product/open.c',
+  'product/invariant.c', 'product/open.c', 'product/premises.c',
   'product/product.c', 'product/shape.c',
 ), include_directories: include, dependencies: external)

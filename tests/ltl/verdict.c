@@ -151,7 +151,8 @@ static int run(struct work *w, const char *path, const char *text) {
   if (w->model == NULL)
     return give_up(w, "the model has errors");
   if (!language_add_formula(w->language, w->model, w->diag,
-                            source_make(w->arena, "formula", text, (uint32_t)strlen(text))))
+                            source_make(w->arena, "formula", text, (uint32_t)strlen(text)),
+                            PREMISES_IGNORED))
     return give_up(w, "the formula has errors");
   struct native *native = native_open(w->model, &compile, w->budget, &failure);
   if (native == NULL)

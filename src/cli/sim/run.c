@@ -208,7 +208,8 @@ bool sim_take(struct sim *s, uint32_t i, bool *failed) {
   if (*failed)
     return true;
   if (s->shows_steps && is_accepting(s, edge->event))
-    puts("      (the claim accepts if this happens again and again)");
+    printf("      (the claim accepts if this happens again and again%s)\n",
+           s->ts->shape->product_of->n_pairs > 0 ? ", and its premises are met" : "");
   if (s->shows_steps && holder != TS_NONE && s->events.input == NULL)
     puts("      (the atomic sequence goes on)");
   if (!push_state(s, row, (struct sim_entry){edge->length, holder}))

@@ -174,9 +174,15 @@ int spin_print_automata(struct spin *s) {
   for (uint32_t i = 0; fine && i < l.model->n_processes; i++)
     print_process(&p, l.model->process[i]);
   fine = fine && loaded_compile(&l, l.o, false);
-  for (uint32_t i = 0; fine && i < l.ts->shape->n_claims; i++)
-    if (!claim_is_label(&l.ts->shape->claim[i]))
-      print_claim(&p, l.ts->shape, &l.ts->shape->claim[i]);
+  for (uint32_t i = 0; fine && i < l.ts->shape->n_claims; i++) {
+    const struct claim *claim = &l.ts->shape->claim[i];
+    struct claim whole;
+    if (!premises_translate(l.arena, claim, &whole))
+      fprintf(stderr, "note: %s has too many fairness premises for an automaton\n",
+              claim->description);
+    else if (!claim_is_label(claim))
+      print_claim(&p, l.ts->shape, &whole);
+  }
   if (fine && !p.is_dot)
     puts("\nTransitions: A in atomic, D in d_step, L local, G global\n"
          "Labels of their source states: a accept, e end, p progress");

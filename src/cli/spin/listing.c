@@ -87,8 +87,12 @@ void spin_leave_claims(const struct loaded *l) {
   if (outfile_open(&out, SPIN_FORMULA_FILE)) {
     for (uint32_t i = 0; i < m->claims.n; i++) {
       const struct claim *claim = &m->claims.at[i];
-      if (claim->kind == CLAIM_FORMULA)
-        put_claim(out.file, claim, m);
+      struct claim whole;
+      if (claim->kind == CLAIM_FORMULA && premises_translate(l->arena, claim, &whole))
+        put_claim(out.file, &whole, m);
+      else if (claim->kind == CLAIM_FORMULA)
+        fprintf(out.file, "/* %s has too many fairness premises for a never claim */\n",
+                claim->name);
     }
     if (outfile_commit(&out))
       return;

@@ -469,6 +469,7 @@ static bool load_model(struct open_trail *s) {
   struct loaded *l = s->loaded;
   enum fit fit;
   l->how.legacy = old_trail_legacy(&s->file);
+  l->how.premises = s->file.has_pairs ? PREMISES_AS_PAIRS : PREMISES_TRANSLATED;
   l->how.condition = s->file.invariant;
   l->how.n_conditions = s->file.n_invariants;
   if (!parse_model(s, &fit))

@@ -82,6 +82,15 @@ static void open_quotient(struct system *s, const struct loaded *l, const struct
   s->ts = s->base;
 }
 
+static const char *too_large(struct arena *arena, const struct claim *claim, const char *why) {
+  const struct ts_position *at = &claim->position;
+  const bool has_translated = claim->n_pairs == 0 && claim->n_premises > 1;
+  return arena_printf(arena, "%s%s" SYSTEM_TOO_LARGE "%s%s", claim->description,
+                      at->file == NULL ? ""
+                                       : arena_printf(arena, " (%s:%u)", at->file, at->line),
+                      why, has_translated ? PREMISES_ADVICE : "");
+}
+
 const char *system_open_paths(struct system *s, const struct loaded *l,
                               const struct claim *claim, const struct ts_paths *paths) {
   const char *why = LOADED_NO_MEMORY;
@@ -90,9 +99,12 @@ const char *system_open_paths(struct system *s, const struct loaded *l,
     s->ts = s->base = s->guided = paths_open(l->ts, paths, l->budget);
   else
     open_quotient(s, l, claim);
-  if (claim != NULL && s->base != NULL)
-    s->ts = s->base = s->product = ts_product_open(s->base, claim, l->budget, &why);
-  return s->base != NULL ? NULL : why;
+  if (claim == NULL || s->base == NULL)
+    return s->base != NULL ? NULL : why;
+  s->ts = s->base = s->product = ts_product_open(s->base, claim, l->budget, &why);
+  if (s->base != NULL || strcmp(why, PRODUCT_NO_MEMORY) == 0)
+    return s->base != NULL ? NULL : why;
+  return too_large(l->arena, claim, why);
 }
 
 const char *system_open(struct system *s, const struct loaded *l, const struct claim *claim) {

@@ -26,6 +26,9 @@ struct system {
   const char *complaint;           /* under --check: how the reduced model differs; or NULL */
 };
 
+/* Part of the reason why a claim has no product, which is a limit of Cairn. */
+#define SYSTEM_TOO_LARGE " is too large: "
+
 /* Opens the base; the claim may be NULL. Returns why that failed, or NULL. */
 const char *system_open(struct system *, const struct loaded *, const struct claim *);
 /* Likewise, for a trail whose events refer to these paths (ts/paths.h), which may be NULL. */

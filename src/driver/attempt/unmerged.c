@@ -7,6 +7,7 @@
 #include "ts/describe/inside.h"
 #include "ts/events.h"
 #include "ts/list.h"
+#include "ts/product/premises.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
 
@@ -79,10 +80,7 @@ static bool fails_unguided(struct walk *w, uint32_t length, uint32_t action,
 static uint64_t letter_of(const struct walk *w, const uint8_t *state, uint32_t length) {
   const struct claim *c = w->ts->shape->product_of;
   uint32_t fault = TS_NONE;
-  return c == NULL || c->n_atoms == 0
-             ? 0
-             : ts_code(w->full)->letter(w->full, state, length, c->first_atom, c->n_atoms,
-                                        &fault);
+  return c == NULL ? 0 : premises_hash_letters(w->full, c, state, length, &fault);
 }
 
 /* True if the steps lead to the same fault of the model, or else to the same state. */

@@ -60,6 +60,7 @@ static const struct record_field stage_fields[] = {
     FIELD("has_readings", has_readings, RECORD_ADDED),
     FIELD("revisions", revisions, RECORD_ADDED),
     FIELD("chosen", chosen, RECORD_ADDED),
+    FIELD("premises", premises, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -164,7 +165,8 @@ void checkpoint_set_stage(struct checkpoint *c, const struct loaded *l, bool is_
                                        .c_memory = C_MEMORY_KEPT,
                                        .has_readings = true,
                                        .revisions = IR_REVISION_6,
-                                       .chosen = c->stage.chosen};
+                                       .chosen = c->stage.chosen,
+                                       .premises = l->how.premises};
 }
 
 static struct legacy legacy_of(const struct checkpoint *c) {

@@ -28,6 +28,7 @@ struct checkpoint_stage {
   uint64_t has_readings;                        /* and with them IR_REVISION_5 */
   uint64_t revisions; /* enum ir_revision: those from IR_REVISION_6 on */
   uint64_t chosen;    /* enum buffers_chosen */
+  uint64_t premises;  /* enum premises_use */
 };
 
 /* What decides the representatives of symmetry reduction. Absent from formats up to 21. */

@@ -282,8 +282,10 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
     job_fail(job, request, EXIT_INCONCLUSIVE, search_limit_text(stop_reason(&job->stop)));
   else
     job_fail(job, request,
-             refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ? EXIT_INCONCLUSIVE
-                                                                   : EXIT_INVALID,
+             refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ||
+                     strstr(refusal, SYSTEM_TOO_LARGE)
+                 ? EXIT_INCONCLUSIVE
+                 : EXIT_INVALID,
              refusal == NULL ? LOADED_NO_MEMORY : refusal);
   tasks_drop(&job->tasks, a);
   return NULL;

@@ -65,7 +65,8 @@ static bool add_claims(struct loaded *l, const char **unreadable) {
   for (uint32_t i = 0; i < l->how.n_formulas; i++) {
     const char *text = l->how.formula[i];
     if (!language_add_formula(l->language, l->model, l->diag,
-                              source_make(l->arena, "--ltl", text, (uint32_t)strlen(text)))) {
+                              source_make(l->arena, "--ltl", text, (uint32_t)strlen(text)),
+                              l->how.premises)) {
       if (claim_names_has(l->model, text))
         diag_hint(l->diag,
                   "--ltl takes a formula; to check the claim of this name, write --claim %s",
@@ -321,6 +322,7 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->weak = weak_options_of(l, o);
   l->how.skips_claims = may_skip_claims(o);
   l->how.formula = texts(l, o, OPTION_LTL, &l->how.n_formulas);
+  l->how.premises = l->weak.model == TS_SC ? PREMISES_AS_PAIRS : PREMISES_TRANSLATED;
   l->how.acceptance = (v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) != 0;
   l->how.progress = (v[OPTION_PROPERTY].number & OPTIONS_PROGRESS) != 0;
   l->how.sends_may_lose = v[OPTION_SEND_FULL].number == OPTIONS_LOSE;

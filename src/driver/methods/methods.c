@@ -526,6 +526,28 @@ const char *methods_read(struct methods *m, const struct options *o, struct load
   return judge(m, o, l, search, budget_limit(l->budget));
 }
 
+/* Under the plan, a search for cycles with pairs leaves the other threads or ranks idle. */
+bool methods_take_pairs(const struct methods *m, const struct options *o) {
+  const char *cycles = o->value[OPTION_CYCLES].text;
+  struct search_options search = *m->combination.search;
+  struct rules_case judged = m->combination;
+  judged.search = &search;
+  search.engine =
+      engine_by_name(cycles == NULL || strcmp(cycles, "auto") == 0 ? "scc" : cycles);
+  search.fairness = SEARCH_UNFAIR;
+  if (!o->value[OPTION_ORDER].given)
+    search.order.kind = methods_order(search.engine);
+  if (!loaded_is_manual(o))
+    search.parallel.partitions = 0;
+  else if (o->value[OPTION_MPI].given && o->value[OPTION_RUNS].number <= 1)
+    return false;
+  const rules_set broken = rules_all_broken(&judged);
+  for (uint32_t i = 0; rules[i].name != NULL; i++)
+    if ((broken >> i & 1) && !rules[i].is_idle)
+      return false;
+  return (search.engine->needs & ENGINE_FAIR) != 0;
+}
+
 void methods_judge(struct arena *arena, int argc, char **argv, struct methods_judged *judged) {
   struct option_given *given = ARENA_ARRAY(arena, (size_t)argc + 1, struct option_given);
   struct options *o = ARENA_NEW(arena, struct options);

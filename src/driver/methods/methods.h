@@ -60,4 +60,8 @@ const char *methods_measure(struct methods *, const struct options *, struct loa
 /* True if the safety search has to judge the terminal components of a net. */
 bool methods_need_components(const struct options *);
 
+/* After methods_read(): true if the methods can search for cycles that meet the pairs of a
+ * claim (ts/claim.h). Otherwise premises must be translated. */
+bool methods_take_pairs(const struct methods *, const struct options *);
+
 #endif

@@ -83,7 +83,9 @@ static const struct engine *engine_of(const struct plan *p, const struct claim *
                              ? (p->search.order.kind->traits & FRONTIER_NUMBERED) != 0
                              : partitions > 0;
   if (name == NULL || strcmp(name, "auto") == 0)
-    name = p->search.fairness != SEARCH_UNFAIR ? "scc" : by_levels ? "owcty" : "ndfs";
+    name = p->search.fairness != SEARCH_UNFAIR || claim->n_pairs > 0 ? "scc"
+           : by_levels                                               ? "owcty"
+                                                                     : "ndfs";
   return engine_by_name(name);
 }
 
@@ -148,6 +150,10 @@ bool plan_needs_fairness(const struct plan *p, const struct plan_task *task) {
   return claim != NULL && claim->has_cycles && p->search.fairness != SEARCH_UNFAIR;
 }
 
+bool plan_has_pairs(const struct plan *p, const struct plan_task *task) {
+  return task->claim != TS_NONE && plan_claim(p, task)->n_pairs > 0 && !p->mode.skips_cycles;
+}
+
 /* The implied task reports deadlocks only on request. */
 bool plan_counts_deadlocks(const struct plan *p, const struct plan_task *task,
                            const struct ts_shape *shape) {
@@ -165,7 +171,8 @@ static bool stays_in_rank(const struct plan *p, const struct plan_task *task) {
 }
 
 uint32_t plan_required_partitions(const struct plan *p, const struct plan_task *task) {
-  const bool is_sequential = forces_dfs(p) || (p->is_automatic && plan_needs_fairness(p, task));
+  const bool is_sequential = forces_dfs(p) || plan_has_pairs(p, task) ||
+                             (p->is_automatic && plan_needs_fairness(p, task));
   if (is_sequential || stays_in_rank(p, task) || p->o->value[OPTION_RUNS].number > 1)
     return 0;
   return p->ranks != NULL ? p->ranks->n : methods_threads(p->o);

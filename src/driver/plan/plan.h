@@ -16,6 +16,8 @@ struct rules_case plan_case(const struct plan *, const struct plan_task *,
                             const struct search_options *);
 /* True if only fair cycles violate the task's claim. */
 bool plan_needs_fairness(const struct plan *, const struct plan_task *);
+/* True if the task's search for cycles enforces premises, which takes one thread. */
+bool plan_has_pairs(const struct plan *, const struct plan_task *);
 /* True if a deadlock of this system violates the task. */
 bool plan_counts_deadlocks(const struct plan *, const struct plan_task *,
                            const struct ts_shape *);

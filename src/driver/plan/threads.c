@@ -120,10 +120,11 @@ uint32_t threads_partitions(const struct plan *p, const struct plan_task *task) 
   const struct plan_threads *t = &p->threads;
   if (p->ranks == NULL && (!t->are_wanted || t->n < 2 || v[OPTION_RUNS].number > 1))
     return 0;
-  if (plan_needs_fairness(p, task) && (v[OPTION_THREADS].given || p->ranks != NULL) &&
+  const bool is_fair = plan_needs_fairness(p, task);
+  if ((is_fair || plan_has_pairs(p, task)) && (v[OPTION_THREADS].given || p->ranks != NULL) &&
       !v[OPTION_QUIET].given)
-    fprintf(p->o->messages, "note: %s is checked on one thread because of --fairness\n",
-            p->loaded->ts->shape->claim[task->claim].description);
+    fprintf(p->o->messages, "note: %s is checked on one thread because of %s\n",
+            plan_claim(p, task)->description, is_fair ? "--fairness" : "its fairness premises");
   if (plan_required_partitions(p, task) > 0 || p->ranks != NULL)
     return plan_required_partitions(p, task);
   if (breaks_more(p, task, true) || plan_methods(p, task, 0).forget.chain)

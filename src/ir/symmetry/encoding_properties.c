@@ -100,9 +100,11 @@ static void evaluate_atoms(struct encoding *e, const struct claim *c, uint32_t *
         machine_condition(e->machine, e->network->model->atoms.at[c->first_atom + i].condition);
 }
 
-/* A search may run the claim, its generalised form or its stutter closure. */
-void encoding_add_claim(struct encoding *e, uint32_t index) {
-  const struct claim *c = &e->network->model->claims.at[index];
+/* A search may run the claim, its generalised form or its stutter closure. No renaming may
+ * exchange two of its pairs, which a cycle of representatives could not tell apart. */
+static void add_claim(struct encoding *e, const struct claim *c, uint32_t index) {
+  for (uint32_t i = 0; i < c->n_pairs; i++)
+    add_claim(e, &c->premise[i], index);
   const uint32_t mark = e->graph.pending.n;
   uint32_t atom[64] = {0};
   evaluate_atoms(e, c, atom);
@@ -116,6 +118,10 @@ void encoding_add_claim(struct encoding *e, uint32_t index) {
     add_automaton(e, c, atom);
     add_automaton(e, c->generalised, atom);
   }
+}
+
+void encoding_add_claim(struct encoding *e, uint32_t index) {
+  add_claim(e, &e->network->model->claims.at[index], index);
 }
 
 /* The vertex has the two conditions that invariant_wait() tests: some edge leaves, and some

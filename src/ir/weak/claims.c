@@ -5,6 +5,8 @@
 
 #include "ts/product/invariant.h"
 
+#include <assert.h>
+
 /* ---- what a claim sees ---- */
 
 /* False if the claim only tests single states, since each of those is reachable. Otherwise it
@@ -103,6 +105,7 @@ static void repeat_by_level(struct arena *arena, struct claim *c, uint32_t n_lev
 
 static struct claim restricted(struct arena *arena, const struct claim *c,
                                struct restriction how) {
+  assert(c->n_pairs == 0);
   struct restriction_builder r = {
       .arena = arena, .original = c, .n_levels = how.n_conditions + 1};
   if (how.stops_at_skip)
@@ -126,6 +129,7 @@ static struct claim restricted(struct arena *arena, const struct claim *c,
   result.n_added_atoms = n_added_atoms(how);
   result.n_atoms += result.n_added_atoms;
   result.generalised = NULL;
+  result.n_premises = 0; /* their atoms would see the states that are left out */
   return result;
 }
 

@@ -180,7 +180,8 @@ static struct ts *c_open(struct arena *arena, struct diag *diag, const struct so
     r.claims.hash =
         XXH3_64bits_withSeed(r.options->define[i], strlen(r.options->define[i]), r.claims.hash);
   add_expressions(&r, expression, n);
-  const struct language_atoms atoms = {.context = &r, .add = add_atom};
+  const struct language_atoms atoms = {
+      .context = &r, .add = add_atom, .premises = r.options->premises};
   if (!language_read_claims(arena, diag, r.options, &atoms, &r.claims))
     return NULL;
   const struct foreign_request request = {.source = source,

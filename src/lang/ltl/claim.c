@@ -14,7 +14,7 @@
 
 #include <assert.h>
 
-static const struct claim_cube *copy_cubes(struct arena *arena, struct label label) {
+const struct claim_cube *ltl_claim_cubes(struct arena *arena, struct label label) {
   struct claim_cube *cube = ARENA_ARRAY(arena, label.n, struct claim_cube);
   for (uint32_t i = 0; i < label.n; i++)
     cube[i] = (struct claim_cube){label.at[i].yes, label.at[i].no};
@@ -54,6 +54,7 @@ static const struct buchi_edge **in_order(const struct buchi *b, const struct co
 static bool fill(const struct buchi *b, struct claim *claim) {
   const struct components *c = components_of(b);
   const struct kind kind = kind_of(b);
+  const bool is_terminal = kind.terminal && claim->n_pairs == 0;
   const bool weak = kind.weak || b->n_marks == 0;
   struct claim_edge *edge = ARENA_ARRAY(b->arena, b->n_edges, struct claim_edge);
   uint8_t *is_error = ARENA_ARRAY(b->arena, b->n_states, uint8_t);
@@ -64,18 +65,18 @@ static bool fill(const struct buchi *b, struct claim *claim) {
     edge[i] = (struct claim_edge){.from = e->from,
                                   .to = e->to,
                                   .marks = marks_of(c, e, weak),
-                                  .cube = copy_cubes(b->arena, e->label),
+                                  .cube = ltl_claim_cubes(b->arena, e->label),
                                   .n_cubes = e->label.n};
   }
   for (uint32_t s = 0; s < b->n_states; s++)
-    is_error[s] = kind.terminal && c->accepting[c->of[s]];
+    is_error[s] = is_terminal && c->accepting[c->of[s]];
   claim->n_states = b->n_states;
   claim->initial = b->initial;
   claim->n_marks = weak ? 1 : b->n_marks;
   claim->edge = edge;
   claim->first = b->first;
-  claim->is_error = kind.terminal ? is_error : NULL;
-  claim->has_cycles = !kind.terminal;
+  claim->is_error = is_terminal ? is_error : NULL;
+  claim->has_cycles = !is_terminal;
   return weak;
 }
 
@@ -86,6 +87,7 @@ static void add_general(const struct buchi *b, struct claim *claim) {
   if (b == NULL || b->n_marks < 2)
     return;
   struct claim *general = ARENA_NEW(b->arena, struct claim);
+  general->n_pairs = claim->n_pairs;
   (void)fill(b, general);
   if (general->n_marks > 1)
     claim->generalised = general;

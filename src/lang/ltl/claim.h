@@ -6,9 +6,9 @@
 #include "lang/ltl/buchi.h"
 #include "lang/ltl/syntax.h"
 
-/* If the automaton is terminal, its accepting states become error states and no cycle search is
- * needed. If it is weak, all edges inside accepting components get the one mark. The claim
- * lives in the arena. */
+/* If the automaton is terminal and the claim has no pairs, its accepting states become error
+ * states and no cycle search is needed. If it is weak, all edges inside accepting components
+ * get the one mark. The claim lives in the arena. */
 
 /* Makes the claim that accepts the violations of a formula. The caller has set the claim's
  * name, description and atoms. Returns false with a reason in *why if the automaton would be
@@ -18,5 +18,7 @@ bool ltl_claim_make(struct arena *, const struct ltl_node *, struct claim *claim
 
 /* Makes the claim of an existing automaton, which is reduced first. */
 void ltl_claim_from_buchi(const struct buchi *, struct claim *claim);
+
+const struct claim_cube *ltl_claim_cubes(struct arena *, struct label);
 
 #endif

@@ -200,11 +200,11 @@ static struct ltl_node *make_atom(struct parser *p, struct span span) {
     number = number_of(f, text);
   else if (!p->reader->atom(p->reader->context, p->diag, span, &number))
     return NULL;
-  if (number >= LTL_ATOMS) {
+  if (number >= LTL_ATOMS && (p->reader == NULL || !p->reader->is_unlimited)) {
     diag_error(p->diag, span, "this formula has more than %u different expressions", LTL_ATOMS);
     return NULL;
   }
-  if (number >= f->n_atoms) {
+  if (number >= f->n_atoms && number < LTL_ATOMS) {
     f->n_atoms = number + 1;
     f->atom[number] = text;
     f->position[number] = span;
@@ -269,7 +269,7 @@ static struct ltl_node *parse_enclosed_atom(struct parser *p, struct ltl_token c
   struct ltl_node *node = make_atom(p, span_of(p, open.end, close.begin));
   if (node == NULL)
     return NULL;
-  p->enclosed |= UINT64_C(1) << node->atom;
+  p->enclosed |= node->atom < LTL_ATOMS ? UINT64_C(1) << node->atom : 0;
   node->span = span_of(p, open.begin, close.end);
   node->is_braced = open.kind == LTL_T_LBRACKET;
   return node;

@@ -25,6 +25,7 @@ struct ltl_reader {
   bool is_flat; /* && and || have equal precedence, as in DVE */
   /* True if "->" after this name selects a member, and is no implication. May be NULL. */
   bool (*selects)(void *context, const char *name, size_t length);
+  bool is_unlimited; /* there may be more than LTL_ATOMS, which ltl_formula does not list */
 };
 
 /* Each mode includes the rules of the one before. */

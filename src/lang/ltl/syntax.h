@@ -56,7 +56,7 @@ struct ltl_node {
   const char *text; /* for reports, if the span does not show it; or NULL */
 };
 
-/* The maximum number of atoms: automaton labels have one bit for each. */
+/* The most atoms that can be translated: automaton labels have one bit for each. */
 #define LTL_ATOMS 64u
 
 /* The most nested operators, and so the maximum height of a tree. Passes can recurse safely. */

@@ -42,7 +42,8 @@ static bool add_atom(void *context, struct diag *diag, const struct source *text
 static bool claims_read(struct net_scope *scope, const struct language_options *how,
                         struct net *net, struct net_options *options) {
   struct atom_reader r = {.scope = scope};
-  const struct language_atoms atoms = {.context = &r, .add = add_atom};
+  const struct language_atoms atoms = {
+      .context = &r, .add = add_atom, .premises = how->premises};
   struct language_claims claims = {.hash = net->hash};
   if (!language_read_claims(scope->arena, scope->diag, how, &atoms, &claims))
     return false;

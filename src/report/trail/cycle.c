@@ -68,6 +68,7 @@ static void note_step(struct analysis *f, const struct search_walk *walk) {
     f->cycle->values = values;
   } else {
     f->cycle->constant &= ~propositions_changed(f->cycle->values, values);
+    met_premises_note(&f->cycle->premises, f->ts, walk);
     f->cycle->is_deadlock = steps_is_deadlocked(f->ts, walk->edge, walk->state, walk->length);
     movers_of_event(f->movers, f->state, f->length, walk->edge->event, note_move, f);
     f->is_stopped = !movers_of_state(f->movers, f->state, f->length, note_enabled, f);
@@ -169,6 +170,7 @@ bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct
                        .cycle_start = trail->n_events - trail->n_cycle,
                        .state = arena_alloc(arena, ts_stride(ts->shape) + 8u)};
   cycle->constant = bits_lowest(propositions_count(ts));
+  cycle->premises = met_premises_list(ts, arena);
   f.movers = movers_open(ts, budget);
   if (f.movers != NULL)
     movers_allow_stop(f.movers, spend_tick, &f);
@@ -275,11 +277,13 @@ static void print_blocked(const struct cycle *cycle, const struct steps *steps) 
 void cycle_print(const struct cycle *cycle, const struct steps *steps) {
   const int indent = steps->number_width + 2;
   const uint32_t n_moving = cycle->moving.n;
-  if (cycle->length == 0 || (cycle->constant == 0 && n_moving + cycle->n_idle == 0))
+  if (cycle->length == 0 ||
+      (cycle->constant == 0 && n_moving + cycle->n_idle + cycle->premises.n == 0))
     return;
   fprintf(steps->out, "%*sin the cycle%s:\n", indent, "",
           cycle->is_deadlock ? ", which stays in a deadlock" : "");
   steps_propositions(steps, "throughout: ", cycle->values, cycle->constant);
+  met_premises_print(&cycle->premises, steps);
   if (cycle->n_idle == 0 && n_moving > 0)
     fprintf(steps->out, "%*severy process moves\n", indent + 2, "");
   else if (n_moving > 0)
@@ -328,6 +332,7 @@ void cycle_write_json(const struct cycle *cycle, struct json *json) {
   waiters_write_json(&cycle->blocked, json, "blocked");
   if (cycle->untaken.n > 0)
     write_untaken(&cycle->untaken, json);
+  met_premises_write_json(&cycle->premises, json);
   json_put_string(json, "excluded_by", cycle_fairness_name(cycle->excluded_by));
   json_close_object(json);
 }

@@ -2,6 +2,7 @@
 #ifndef CAIRN_REPORT_CYCLE_H
 #define CAIRN_REPORT_CYCLE_H
 
+#include "report/trail/met_premises.h"
 #include "report/trail/roster.h"
 #include "report/trail/steps.h"
 #include "report/trail/untaken.h"
@@ -31,7 +32,8 @@ struct cycle {
       excluded_by;            /* the weakest fairness that excludes it, or SEARCH_UNFAIR */
   struct propositions values; /* in the cycle's first state */
   uint64_t constant;          /* a bit for each proposition that never changes */
-  struct untaken untaken;     /* left empty by cycle_analyse() */
+  struct met_premises premises;
+  struct untaken untaken; /* left empty by cycle_analyse() */
 };
 
 /* Replays a lasso and analyses its cycle. The result lives in the arena, which jumps to its

@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { NEWEST_FORMAT = 8 };
+enum { NEWEST_FORMAT = 9 };
 static_assert(NEWEST_FORMAT <= 9, "read_head() reads one digit");
 
 struct reader {
@@ -245,6 +245,13 @@ static bool read_labels(struct reader *r, const char *line, bool *is_there) {
   return !*is_there || (finish_line(r) && next_line(r, "'initial'"));
 }
 
+/* Present exactly in format 9. */
+static bool read_premises(struct reader *r, struct trailfile *trail) {
+  trail->has_pairs = trail->format >= 9;
+  return !trail->has_pairs || ((take_word(r, "premises") || damaged(r, "'premises'")) &&
+                               finish_line(r) && next_line(r, "'initial'"));
+}
+
 /* Present only if a claim ran with the model. */
 static bool read_claim(struct reader *r, struct trailfile *trail) {
   if (!r->has_claims || !take_word(r, "claim "))
@@ -359,7 +366,7 @@ static bool read_events(struct reader *r, struct trailfile *file) {
     return damaged(r, "no more events than the file has lines");
   }
   trail->event = ARENA_ARRAY(r->arena, trail->n_events, struct ts_event);
-  if (file->format >= 7)
+  if (file->format == 7 || file->format == 8 || s->n > 0)
     s->first = ARENA_ARRAY(r->arena, trail->n_events + (size_t)1, uint32_t);
   for (uint32_t i = 0, inner; i < trail->n_events; i++) {
     if (!next_line(r, "an event") || !take_action(r, s, &trail->event[i].action) ||
@@ -415,11 +422,14 @@ static bool read_cause(struct reader *r, struct trailfile *trail) {
          take_text(r, &trail->cause) && finish_line(r);
 }
 
-/* Format 8 has a purpose, and any number of remarks. The line after them becomes current. */
+/* Format 8 has a purpose, with any number of remarks, and format 9 may have one. The line after
+ * them becomes current. */
 static bool read_remarks(struct reader *r, struct trailfile *trail) {
   if (trail->format < 8)
     return true;
-  if (!(take_word(r, "purpose ") || damaged(r, "'purpose'")) || !take_text(r, &trail->purpose))
+  if (!take_word(r, "purpose "))
+    return trail->format > 8 || damaged(r, "'purpose'");
+  if (!take_text(r, &trail->purpose))
     return false;
   for (uint32_t least = 1; finish_line(r) && next_line(r, "'end'");) {
     if (!take_word(r, "remark "))
@@ -443,9 +453,10 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
   if (!read_head(&r, trail) || !read_options(&r, trail) || !read_places(&r, &trail->places) ||
       !read_legacy(&r, trail) || !read_merge(&r, trail) ||
       !read_labels(&r, "labels acceptance", &trail->acceptance) ||
-      !read_labels(&r, "labels progress", &trail->progress) || !read_claim(&r, trail) ||
-      !read_fairness(&r, trail) || !read_paths(&r, trail) || !read_statements(&r, trail) ||
-      !read_events(&r, trail) || !read_error(&r, &trail->error) || !read_cause(&r, trail))
+      !read_labels(&r, "labels progress", &trail->progress) || !read_premises(&r, trail) ||
+      !read_claim(&r, trail) || !read_fairness(&r, trail) || !read_paths(&r, trail) ||
+      !read_statements(&r, trail) || !read_events(&r, trail) ||
+      !read_error(&r, &trail->error) || !read_cause(&r, trail))
     return false;
   if (!next_line(&r, "'end'") || !read_remarks(&r, trail))
     return false;
@@ -489,6 +500,8 @@ static const char *cause_of(const struct trailfile *trail, char buffer[CAUSE_TEX
 static int format_of(const struct trailfile *trail) {
   const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
   char buffer[CAUSE_TEXT];
+  if (trail->has_pairs)
+    return 9;
   if (trail->statements.first != NULL)
     return trail->purpose != NULL ? 8 : 7;
   if (cause_of(trail, buffer) != NULL)
@@ -567,6 +580,8 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
     fputs("labels acceptance\n", out);
   if (trail->progress)
     fputs("labels progress\n", out);
+  if (trail->has_pairs)
+    fputs("premises\n", out);
   if (trail->claim != NULL)
     write_texts(out, "claim ", &trail->claim, 1);
   if (trail->is_generalised)
@@ -584,7 +599,7 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
     fprintf(out, "%u", error->index);
   fprintf(out, " %s\n", error->in_last_event ? "in" : "after");
   write_texts(out, "cause ", &cause, cause != NULL);
-  if (format_of(trail) >= 8) {
+  if (format_of(trail) >= 8 && trail->purpose != NULL) {
     write_texts(out, "purpose ", &trail->purpose, 1);
     for (uint32_t i = 0; i < trail->remarks.n; i++) {
       fprintf(out, "remark %u ", trail->remarks.at[i].step);

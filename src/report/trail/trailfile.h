@@ -2,7 +2,7 @@
  *
  * A trail is a small text file with one fact per line, in this order:
  *
- *   cairn trail 8                 format version
+ *   cairn trail 9                 format version
  *   model 1b2c3d4e5f607182 NAME   the model's hash and file name
  *   option define=N=3             one line per option that changes what the model means
  *   invariant EXPR                one line per --invariant
@@ -11,6 +11,7 @@
  *   legacy                        read the model as in version 3
  *   merge [fair|select]           statements were merged
  *   labels acceptance             or progress, or both lines: these were also checked
+ *   premises                      the fairness premises of formulas were not translated
  *   claim NAME                    the claim that ran with the model, if any
  *   general                       its generalised automaton was used
  *   fairness weak                 or strong, if the search for this cycle assumed it
@@ -31,7 +32,8 @@
  * In names and expressions, control bytes and backslashes are written \xHH. The hash covers the
  * text, the options and the invariants, so it shows whether the model was edited.
  *
- * If the statements are known, version 7 is written, or 8 with a purpose. Otherwise it is 6 if
+ * Version 9 is written if there is a line `premises`; its other lines are optional. Else, if
+ * the statements are known, version 7 is written, or 8 with a purpose. Otherwise it is 6 if
  * there is a cause, or 5 if there are paths. With paths, the model's choice 2 i + 1 selects
  * path i (ts/paths.h). Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language.
  * It is still written if neither matters and no fairness was assumed. Versions 1 and 2 can be
@@ -58,6 +60,7 @@ struct trailfile {
   const char *const *invariant;
   const char *claim;             /* its name, or NULL */
   bool is_generalised;           /* the claim's generalised automaton was used */
+  bool has_pairs;                /* some claim of the model has, in the sense of ts/claim.h */
   enum search_fairness fairness; /* assumed by the search; recorded for lassos only */
   uint32_t places;               /* as in struct ts_shape; 0 if there is no line "places" */
   bool merges;                   /* statements are merged */

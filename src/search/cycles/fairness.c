@@ -1,4 +1,5 @@
-/* fairness.c - weak and strong fairness of a component. See fairness.h.
+/* fairness.c - whether a component has a cycle that is fair and meets the claim's pairs. See
+ * fairness.h.
  *
  * ts/movers.h defines when a process moves and when it is enabled. An exempt process counts as
  * never enabled. Goals belong to process slots: if the instance in a slot changes on a cycle,
@@ -8,9 +9,11 @@
  * component is the best candidate, so it suffices that each process moves in some event of the
  * component or is disabled in some state. Enlarging a component never makes it unfair.
  *
- * Strong fairness: each process that is enabled infinitely often moves infinitely often. If a
- * process never moves within the component, no state that enables it is on a fair cycle. Those
- * states are removed, and the rest is decomposed into components again (Emerson and Lei 1987).
+ * Strong fairness and pairs: a state makes some goals *due*, namely the processes that it
+ * enables and the pairs that it triggers. Marks, and processes under weak fairness, are always
+ * due. If a goal is not met within the component, no state that makes it due is on a fair
+ * cycle. Those states are removed, and the rest is decomposed into components again (Emerson
+ * and Lei 1987).
  */
 #include "search/cycles/fairness.h"
 
@@ -30,14 +33,16 @@ struct fair {
   struct worker *worker;
   enum search_fairness kind;
   uint32_t n_marks, n_processes;
-  uint8_t *bit; /* [component of the state vector]: its goal bit, or NO_BIT */
+  uint32_t words; /* of a set of goals */
+  uint8_t *bit;   /* [component of the state vector]: its goal bit, or NO_BIT */
   struct movers *movers;
   uint64_t cached, cached_enabled; /* a state of the region, and the processes enabled in it */
-  /* The region as a graph, for strong fairness: */
+  /* The region as a graph, for strong fairness and pairs: */
   uint64_t n;
   struct arc *arc;
   uint64_t n_arcs, arcs_capacity;
-  uint64_t *first, *enabled; /* [state]: its first arc; its enabled processes */
+  uint64_t *first;     /* [state]: its first arc */
+  uint64_t *due, *met; /* [state]: sets of goals; each of its events meets the latter */
   uint8_t *outside;
   bool failed; /* memory ran out, so there is no answer */
 };
@@ -79,7 +84,8 @@ static void add_process(void *context, const struct ts_mover *mover) {
 uint64_t fair_movers(struct fair *f, const uint8_t *row, uint32_t length,
                      struct ts_event event) {
   struct process_set set = {f->bit, 0};
-  movers_of_event(f->movers, row, length, event, add_process, &set);
+  if (f->kind != SEARCH_UNFAIR)
+    movers_of_event(f->movers, row, length, event, add_process, &set);
   return set.goals;
 }
 
@@ -95,11 +101,13 @@ uint64_t fair_disabled(struct fair *f, uint64_t i, const uint8_t *row, uint32_t 
 }
 
 /* The goals that an event meets: its marks, the processes that move and, with weak fairness,
- * those that are disabled. */
-static uint64_t goals_of(void *context, uint64_t i, const uint8_t *row, uint32_t length,
-                         const struct ts_edge *edge) {
+ * those that are disabled; and the pairs that its state responds to. */
+static uint64_t goals_of(void *context, uint32_t word, uint64_t i, const uint8_t *row,
+                         uint32_t length, const struct ts_edge *edge) {
   struct fair *f = context;
   const struct ts *ts = f->worker->search->ts;
+  if (word > 0)
+    return f->met[i * f->words + word];
   return ts_code(ts)->marks(ts, row, length, edge->event) |
          fair_movers(f, row, length, edge->event) |
          (f->kind == SEARCH_WEAK ? fair_disabled(f, i, row, length) : 0);
@@ -141,7 +149,7 @@ static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *ro
   struct fair *f = context;
   const struct ts *ts = f->worker->search->ts;
   const uint64_t movers = fair_movers(f, row, length, edge->event);
-  f->enabled[from] |= movers;
+  f->due[from * f->words] |= movers;
   if (to == REGION_NONE)
     return true;
   if (f->n_arcs == f->arcs_capacity) {
@@ -156,22 +164,45 @@ static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *ro
   return true;
 }
 
-/* Builds the region's arcs in memory. False if the region is stopped or memory ran out. */
-static bool make_graph(struct fair *f, struct region *r) {
+static size_t goals_bytes(const struct fair *f, uint64_t n) {
+  return (n + 1) * f->words * sizeof(uint64_t);
+}
+
+/* Fills in the pairs of each state. False if the region is stopped or memory ran out. */
+static bool read_states(struct fair *f, struct region *r) {
   struct budget *budget = f->worker->search->budget;
   f->n = r->n;
+  f->due = budget_alloc(budget, BUDGET_OTHER, goals_bytes(f, f->n));
+  f->met = budget_alloc(budget, BUDGET_OTHER, goals_bytes(f, f->n));
+  if (f->due == NULL || f->met == NULL)
+    return false;
+  memset(f->due, 0, goals_bytes(f, f->n));
+  memset(f->met, 0, goals_bytes(f, f->n));
+  for (uint64_t i = 0; i < f->n && f->words > 1 && !r->stopped; i++) {
+    const uint32_t length = region_load(r, i);
+    premises_read(f->worker->search->ts, r->row, length, &f->due[i * f->words + 1],
+                  &f->met[i * f->words + 1]);
+  }
+  return !r->stopped;
+}
+
+/* Builds the region's arcs, and fills in the marks and processes of each state. False if the
+ * region is stopped or memory ran out. */
+static bool make_graph(struct fair *f, struct region *r) {
+  struct budget *budget = f->worker->search->budget;
   f->n_arcs = 0;
   f->first = budget_alloc(budget, BUDGET_OTHER, (f->n + 1) * sizeof *f->first);
-  f->enabled = budget_alloc(budget, BUDGET_OTHER, (f->n + 1) * sizeof *f->enabled);
   f->outside = budget_alloc(budget, BUDGET_OTHER, f->n + 1);
-  if (f->first == NULL || f->enabled == NULL || f->outside == NULL)
+  if (f->first == NULL || f->outside == NULL)
     return false;
-  memset(f->enabled, 0, (f->n + 1) * sizeof *f->enabled);
   memset(f->outside, 0, f->n + 1);
   for (uint64_t i = 0; i < f->n; i++) {
     f->first[i] = f->n_arcs;
     if (!region_expand(r, i, add_arc, f))
       return false;
+    const uint64_t enabled = f->due[i * f->words];
+    f->due[i * f->words] = f->kind == SEARCH_WEAK ? fair_goals(f) : all_marks(f) | enabled;
+    f->met[i * f->words] = f->kind == SEARCH_WEAK ? all_processes(f) & ~enabled : 0;
   }
   f->first[f->n] = f->n_arcs;
   return true;
@@ -180,19 +211,19 @@ static bool make_graph(struct fair *f, struct region *r) {
 void fair_release(struct fair *f, struct region *r) {
   struct budget *budget = f->worker->search->budget;
   budget_free(budget, BUDGET_OTHER, f->first, (f->n + 1) * sizeof *f->first);
-  budget_free(budget, BUDGET_OTHER, f->enabled, (f->n + 1) * sizeof *f->enabled);
+  budget_free(budget, BUDGET_OTHER, f->due, goals_bytes(f, f->n));
+  budget_free(budget, BUDGET_OTHER, f->met, goals_bytes(f, f->n));
   budget_free(budget, BUDGET_OTHER, f->outside, f->n + 1);
   array_free(budget, BUDGET_OTHER, f->arc, f->arcs_capacity * sizeof *f->arc);
   f->arc = NULL;
   f->arcs_capacity = 0;
-  f->first = NULL;
-  f->enabled = NULL;
+  f->first = f->due = f->met = NULL;
   f->outside = NULL;
   r->goals = NULL;
   r->outside = NULL;
 }
 
-/* ---- strong ---- */
+/* ---- decomposition ---- */
 
 static uint64_t first_of(const void *context, uint64_t state) {
   const struct fair *f = context;
@@ -204,76 +235,83 @@ static uint64_t to_of(const void *context, uint64_t arc) {
   return f->arc[arc].to;
 }
 
-/* The enabled processes and the goals within one sub-component. */
+/* True if the second set of goals includes the first. */
+static bool is_met(const struct fair *f, const uint64_t *due, const uint64_t *met) {
+  for (uint32_t i = 0; i < f->words; i++)
+    if ((due[i] & ~met[i]) != 0)
+      return false;
+  return true;
+}
+
+/* By sub-component: the goals that are due and met within it. One without an arc meets no mark.
+ */
 struct summary {
-  uint64_t enabled, goals;
-  bool has_arc;
+  uint64_t *due, *met;
 };
 
-/* Fills of[k] for each sub-component k. p->part[i] is that of state i, or 0 if it was
- * removed. */
-static void summarise(const struct fair *f, const struct scc_cut *p, struct summary *of) {
-  memset(of, 0, (p->parts + 1) * sizeof *of);
+/* p->part[i] is the sub-component of state i, or 0 if it was removed. */
+static void summarise(const struct fair *f, const struct scc_cut *p, struct summary of) {
+  memset(of.due, 0, goals_bytes(f, p->parts));
+  memset(of.met, 0, goals_bytes(f, p->parts));
   for (uint64_t i = 0; i < f->n; i++) {
-    struct summary *s = &of[p->part[i]];
+    const uint64_t at = p->part[i] * f->words;
     if (p->part[i] == 0)
       continue;
-    s->enabled |= f->enabled[i];
+    bits_unite(f->words, of.due + at, f->due + i * f->words);
+    bits_unite(f->words, of.met + at, f->met + i * f->words);
     for (uint64_t a = f->first[i]; a < f->first[i + 1]; a++)
-      if (p->part[f->arc[a].to] == p->part[i]) {
-        s->has_arc = true;
-        s->goals |= f->arc[a].goals;
-      }
+      if (p->part[f->arc[a].to] == p->part[i])
+        of.met[at] |= f->arc[a].goals;
   }
 }
 
 /* A state of a sub-component with a fair accepting cycle, or REGION_NONE. */
-static uint64_t fair_state(const struct fair *f, const struct scc_cut *p,
-                           const struct summary *of) {
-  for (uint64_t i = 0; i < f->n; i++) {
-    const struct summary *s = &of[p->part[i]];
-    if (s->has_arc && ((all_marks(f) | s->enabled) & ~s->goals) == 0)
+static uint64_t fair_state(const struct fair *f, const struct scc_cut *p, struct summary of) {
+  for (uint64_t i = 0; i < f->n; i++)
+    if (p->part[i] != 0 &&
+        is_met(f, of.due + p->part[i] * f->words, of.met + p->part[i] * f->words))
       return i;
-  }
   return REGION_NONE;
 }
 
 /* Removes the states that are on no fair cycle of their sub-component, and merges the others
  * into part 1. False if none remain. */
-static bool remove_unfair(const struct fair *f, struct scc_cut *p, const struct summary *of) {
+static bool remove_unfair(const struct fair *f, struct scc_cut *p, struct summary of) {
   bool any = false;
   for (uint64_t i = 0; i < f->n; i++) {
-    const struct summary *s = &of[p->part[i]];
-    p->part[i] = s->has_arc && ((all_marks(f) | f->enabled[i]) & ~s->goals) == 0;
+    p->part[i] =
+        p->part[i] != 0 && is_met(f, f->due + i * f->words, of.met + p->part[i] * f->words);
     any |= p->part[i] != 0;
   }
   p->parts = 1;
   return any;
 }
 
-/* Each round takes linear time and disables one more process in every part that remains. */
+/* Each round takes linear time, and leaves one goal fewer due in every part that remains. */
 static bool find_part(struct fair *f, struct scc_cut *p, struct fair_cycle *cycle) {
   for (;;) {
-    const size_t bytes = (p->parts + 1) * sizeof(struct summary);
-    struct summary *of = budget_alloc(p->budget, BUDGET_OTHER, bytes);
-    f->failed = of == NULL;
+    const size_t bytes = goals_bytes(f, p->parts);
+    uint64_t *sets = budget_alloc(p->budget, BUDGET_OTHER, 2 * bytes);
+    f->failed = sets == NULL;
     if (f->failed)
       return false;
+    const struct summary of = {sets, sets + bytes / sizeof *sets};
     summarise(f, p, of);
-    const uint64_t start = fair_state(f, p, of);
-    if (start != REGION_NONE)
-      *cycle = (struct fair_cycle){start, all_marks(f) | of[p->part[start]].enabled};
-    const bool continues = start == REGION_NONE && remove_unfair(f, p, of);
-    budget_free(p->budget, BUDGET_OTHER, of, bytes);
+    cycle->start = fair_state(f, p, of);
+    const bool found = cycle->start != REGION_NONE;
+    if (found)
+      memcpy(cycle->goals, of.due + p->part[cycle->start] * f->words, f->words * sizeof *sets);
+    const bool continues = !found && remove_unfair(f, p, of);
+    budget_free(p->budget, BUDGET_OTHER, sets, 2 * bytes);
     f->failed = continues && !cut_into_sccs(p, 1);
     if (!continues || f->failed)
-      return start != REGION_NONE;
+      return found;
   }
 }
 
-/* True if the graph has a strongly fair accepting cycle. All states but those of its
+/* True if the graph has a fair accepting cycle. All states but those of its
  * sub-component are then marked `outside`. */
-static bool find_strong_cycle(struct fair *f, struct fair_cycle *cycle) {
+static bool decompose(struct fair *f, struct fair_cycle *cycle) {
   struct budget *budget = f->worker->search->budget;
   struct scc_cut p = {
       .budget = budget, .n = f->n, .parts = 1, .context = f, .first = first_of, .to = to_of};
@@ -292,12 +330,31 @@ static bool find_strong_cycle(struct fair *f, struct fair_cycle *cycle) {
 
 /* ---- interface ---- */
 
-/* Under weak fairness there always is one. */
+/* The pairs alone often decide, which saves building the graph: if the region meets all that it
+ * triggers, or if each state triggers one that it does not meet. */
+static bool has_fair_cycle(struct fair *f, struct region *r, struct fair_cycle *cycle) {
+  uint64_t met[FAIR_WORDS] = {fair_goals(f)}, n_kept = 0;
+  f->failed = !read_states(f, r);
+  if (f->failed)
+    return false;
+  for (uint64_t i = 0; i < f->n; i++) {
+    bits_unite(f->words, cycle->goals, f->due + i * f->words);
+    bits_unite(f->words, met, f->met + i * f->words);
+  }
+  for (uint64_t i = 0; i < f->n; i++)
+    n_kept += is_met(f, f->due + i * f->words, met) ? 1 : 0;
+  if (n_kept == 0 || (n_kept == f->n && f->kind != SEARCH_STRONG))
+    return n_kept > 0;
+  f->failed = !make_graph(f, r);
+  return !f->failed && decompose(f, cycle);
+}
+
+/* Under weak fairness alone there always is one. */
 bool fair_find_cycle(struct fair *f, struct region *r, struct fair_cycle *cycle) {
-  *cycle = (struct fair_cycle){0, fair_goals(f)};
+  *cycle = (struct fair_cycle){.goals = {fair_goals(f)}, .words = f->words};
   f->cached = REGION_NONE;
-  f->failed = f->kind == SEARCH_STRONG && !make_graph(f, r);
-  const bool found = !f->failed && (f->kind == SEARCH_WEAK || find_strong_cycle(f, cycle));
+  f->failed = false;
+  const bool found = (f->kind == SEARCH_WEAK && f->words == 1) || has_fair_cycle(f, r, cycle);
   r->stopped |= f->failed;
   if (!found)
     return false;
@@ -323,8 +380,12 @@ struct fair *fair_open(struct worker *w, enum search_fairness kind, int32_t (*ti
   struct fair *f = budget_alloc(budget, BUDGET_OTHER, sizeof *f);
   if (f == NULL)
     return NULL;
-  *f = (struct fair){
-      .worker = w, .kind = kind, .n_marks = shape->n_marks, .cached = REGION_NONE};
+  assert(shape->n_marks > 0);
+  *f = (struct fair){.worker = w,
+                     .kind = kind,
+                     .n_marks = shape->n_marks,
+                     .words = 1 + BITS_WORDS(search_n_pairs(w->search)),
+                     .cached = REGION_NONE};
   f->bit = budget_alloc(budget, BUDGET_OTHER, shape->n_components + (size_t)1);
   f->movers = movers_open(w->search->ts, budget);
   if (f->bit == NULL || f->movers == NULL) {
@@ -333,7 +394,8 @@ struct fair *fair_open(struct worker *w, enum search_fairness kind, int32_t (*ti
   }
   movers_allow_stop(f->movers, tick, w);
   for (uint32_t c = 0; c < shape->n_components; c++) {
-    const bool has_goal = movers_is_fair(shape, c) && f->n_marks + f->n_processes < FAIR_GOALS;
+    const bool has_goal = kind != SEARCH_UNFAIR && movers_is_fair(shape, c) &&
+                          f->n_marks + f->n_processes < FAIR_GOALS;
     f->bit[c] = has_goal ? (uint8_t)(f->n_marks + f->n_processes++) : NO_BIT;
   }
   return f;

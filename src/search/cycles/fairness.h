@@ -4,26 +4,32 @@
  * process. A process's goal is met by an event in which it moves, or by a state in which it is
  * disabled. A strongly connected set of states has a weakly fair accepting cycle exactly if it
  * meets all goals.
+ *
+ * The claim's pairs (ts/claim.h) are goals too, in further words of the set. Like strong
+ * fairness, they are only considered by fair_find_cycle().
  */
 #ifndef CAIRN_SEARCH_CYCLES_FAIRNESS_H
 #define CAIRN_SEARCH_CYCLES_FAIRNESS_H
 
 #include "search/cycles/region.h"
+#include "ts/product/premises.h"
 
 struct fair;
 
 /* The limit on marks and processes together. */
 #define FAIR_GOALS 64u
+/* The most words of a set of goals. */
+#define FAIR_WORDS (1 + BITS_WORDS(CLAIM_PREMISES))
 
 /* The number of processes to which fairness applies. */
 uint32_t fair_processes(const struct ts_shape *);
 
 /* NULL if memory ran out. Processes beyond FAIR_GOALS get no goal and are not treated
- * fairly. */
+ * fairly; under SEARCH_UNFAIR, none does. */
 struct fair *fair_open(struct worker *, enum search_fairness, int32_t (*tick)(void *worker));
 void fair_close(struct fair *);
 
-/* The set of all goals. */
+/* The goals of all marks and processes. */
 uint64_t fair_goals(const struct fair *);
 /* The goals of the processes that move in an event. */
 uint64_t fair_movers(struct fair *, const uint8_t *row, uint32_t length, struct ts_event);
@@ -36,12 +42,13 @@ uint64_t fair_collect(struct fair *, struct region *, uint64_t from, uint64_t to
 
 /* Describes a fair cycle: a state of the region on it, and the goals that it must meet. */
 struct fair_cycle {
-  uint64_t start, goals;
+  uint64_t start, goals[FAIR_WORDS];
+  uint32_t words;
 };
 
-/* True if the region, which must be strongly connected and meet all goals, has a fair accepting
- * cycle. It then sets the region's `goals` and `outside` for region_cycle(). If memory runs
- * out, it stops the region and returns false. */
+/* True if the region, which must be strongly connected and meet all of fair_goals(), has a fair
+ * accepting cycle. It then sets the region's `goals` and `outside` for region_cycle(). If
+ * memory runs out, it stops the region and returns false. */
 bool fair_find_cycle(struct fair *, struct region *, struct fair_cycle *);
 /* Frees what fair_find_cycle() allocated, and resets those members of the region. */
 void fair_release(struct fair *, struct region *);

@@ -283,7 +283,7 @@ static bool note_cycle(struct owcty *d, uint64_t start) {
   struct region_path cycle = {0};
   if (s->path_source.kind != PATH_FROM_PARENTS)
     return worker_note_cycle(d->worker, NULL, 0, 0);
-  bool fine = region_cycle(&d->region, 0, 1, &cycle);
+  bool fine = region_cycle(&d->region, 0, &(const uint64_t){1}, 1, &cycle);
   const uint64_t stem = s->path_source.path(s, start, NULL);
   const size_t bytes = (stem + cycle.n) * sizeof(struct ts_event);
   struct ts_event *event = fine ? budget_alloc(s->budget, BUDGET_OTHER, bytes) : NULL;

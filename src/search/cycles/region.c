@@ -25,6 +25,15 @@ void region_close(struct region *r) {
 
 /* ---- the events of a state ---- */
 
+uint32_t region_load(struct region *r, uint64_t i) {
+  struct worker *w = r->worker;
+  w->clock.work++;
+  if (w->clock.work >= w->clock.next)
+    worker_check_limits(w);
+  r->stopped |= w->search->stop;
+  return w->search->store_kind->get(w->store, r->ref(r->context, i), r->row);
+}
+
 bool region_expand(struct region *r, uint64_t i, region_visit *visit, void *context) {
   struct worker *w = r->worker;
   struct search *s = w->search;
@@ -95,7 +104,7 @@ struct walk {
 static uint64_t goals_of(struct region *r, uint64_t from, const uint8_t *row, uint32_t length,
                          const struct ts_edge *edge) {
   const struct ts *ts = r->worker->search->ts;
-  return r->goals != NULL ? r->goals(r->goal_context, from, row, length, edge)
+  return r->goals != NULL ? r->goals(r->goal_context, r->word, from, row, length, edge)
                           : ts_code(ts)->marks(ts, row, length, edge->event);
 }
 
@@ -202,19 +211,19 @@ static uint64_t goals_along(struct region *r, uint64_t at, const struct region_p
   return f.goals;
 }
 
-bool region_cycle(struct region *r, uint64_t start, uint64_t goals, struct region_path *path) {
-  uint64_t at = start, begin = path->n;
-  const uint64_t first = begin;
-  while (goals != 0) {
-    const uint64_t from = at;
-    if (!add_leg(r, from, REGION_NONE, goals, path, &at))
-      return false;
-    goals &= ~goals_along(r, from, path, begin);
-    begin = path->n;
-    if (r->stopped)
-      return false;
+bool region_cycle(struct region *r, uint64_t start, const uint64_t *goals, uint32_t words,
+                  struct region_path *path) {
+  const uint64_t first = path->n;
+  uint64_t at = start;
+  for (r->word = 0; r->word < words; r->word++) {
+    uint64_t missing = goals[r->word] & ~goals_along(r, start, path, first);
+    while (missing != 0 && !r->stopped) {
+      const uint64_t from = at, begin = path->n;
+      if (!add_leg(r, from, REGION_NONE, missing, path, &at))
+        return false;
+      missing &= ~goals_along(r, from, path, begin);
+    }
   }
-  if (at == start && path->n > first)
-    return true;
-  return add_leg(r, at, start, 0, path, &at);
+  return !r->stopped &&
+         ((at == start && path->n > first) || add_leg(r, at, start, 0, path, &at));
 }

@@ -3,7 +3,8 @@
  * The caller numbers the region's states from 0. Edges are not stored but found by firing the
  * states again, so the store must be able to return them. Each event meets a set of goals,
  * which a cycle has to collect: its acceptance marks, and with fairness also processes
- * (fairness.c).
+ * and premises (fairness.h). A set of goals may have several words, of which the first has the
+ * marks.
  */
 #ifndef CAIRN_SEARCH_CYCLES_REGION_H
 #define CAIRN_SEARCH_CYCLES_REGION_H
@@ -18,10 +19,12 @@ struct region {
   void *context;
   uint64_t (*ref)(void *context, uint64_t i);     /* the ref of state i */
   uint64_t (*index)(void *context, uint64_t ref); /* the inverse; REGION_NONE if outside */
-  /* The goals of an event fired in state i, which is in `row`. If NULL, they are its marks. */
-  uint64_t (*goals)(void *goal_context, uint64_t i, const uint8_t *row, uint32_t length,
-                    const struct ts_edge *edge);
+  /* One word of the goals of an event fired in state i, which is in `row`. If NULL, the goals
+   * are its marks. */
+  uint64_t (*goals)(void *goal_context, uint32_t word, uint64_t i, const uint8_t *row,
+                    uint32_t length, const struct ts_edge *edge);
   void *goal_context;
+  uint32_t word;          /* of the goals that region_cycle() is collecting */
   const uint8_t *outside; /* [i]: 1 if state i is excluded; or NULL */
   struct rows rows;
   uint8_t *row;
@@ -38,6 +41,8 @@ typedef bool region_visit(void *, uint64_t from, uint64_t to, const uint8_t *row
 bool region_open(struct region *, struct worker *);
 void region_close(struct region *);
 
+/* Copies state i to `row`, and returns its length. The region may be stopped afterwards. */
+uint32_t region_load(struct region *, uint64_t i);
 /* Calls the visitor for each event of state i. False if the visitor ended the expansion or the
  * region is stopped. */
 bool region_expand(struct region *, uint64_t i, region_visit *, void *context);
@@ -53,7 +58,8 @@ void region_path_free(struct region *, struct region_path *);
 
 /* Appends a cycle through `start` that meets all `goals`, by going each time to the nearest
  * missing one. The region must be strongly connected and have them. False if it is stopped. */
-bool region_cycle(struct region *, uint64_t start, uint64_t goals, struct region_path *);
+bool region_cycle(struct region *, uint64_t start, const uint64_t *goals, uint32_t words,
+                  struct region_path *);
 /* Appends a shortest path from `from` to `to`. False if the region is stopped. */
 bool region_walk(struct region *, uint64_t from, uint64_t to, struct region_path *);
 

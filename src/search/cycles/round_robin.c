@@ -22,6 +22,7 @@ struct state {
  * and `disabled` mean in some state. */
 struct segment {
   uint64_t length, goals, enabled, disabled;
+  struct premise_tally pairs;
 };
 
 /* The best event of a state so far; lower distances and ranks win. */
@@ -125,6 +126,9 @@ static bool step(struct probe *p, struct region_path *path) {
   p->segment.goals |= c.movers | ts_code(p->ts)->marks(p->ts, from.row, from.length, c.event);
   p->segment.enabled |= enabled;
   p->segment.disabled |= ~enabled;
+  if (search_n_pairs(w->search) > 0)
+    premises_read(p->ts, from.row, from.length, p->segment.pairs.triggered,
+                  p->segment.pairs.met);
   if (c.movers != 0)
     p->scheduled = (p->scheduled + c.distance + 1) % FAIR_GOALS;
   p->now = p->next;
@@ -132,13 +136,15 @@ static bool step(struct probe *p, struct region_path *path) {
   return true;
 }
 
-/* True if the segment has all marks, and each process moved or is excused: under weak fairness
- * by being disabled somewhere, under strong fairness by never being enabled. */
+/* True if the segment has all marks and meets the pairs, and each process moved or is excused:
+ * under weak fairness by being disabled somewhere, under strong fairness by never being
+ * enabled. */
 static bool is_fair(const struct probe *p) {
   const bool weak = p->region->worker->search->options->fairness == SEARCH_WEAK;
   const uint64_t excused = weak ? p->segment.disabled : ~p->segment.enabled;
   const uint64_t marks = bits_lowest(p->ts->shape->n_marks);
-  return (fair_goals(p->fair) & ~p->segment.goals & (marks | ~excused)) == 0;
+  return (fair_goals(p->fair) & ~p->segment.goals & (marks | ~excused)) == 0 &&
+         premises_are_met(&p->segment.pairs);
 }
 
 static void set_tortoise(struct probe *p) {

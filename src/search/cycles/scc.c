@@ -16,9 +16,10 @@
  * With fairness, a root also accumulates the processes that move or are disabled in its
  * component (fairness.h). That costs a second expansion, so it starts only when the component
  * has all marks: its states are surveyed then, and from there on each event adds its movers. A
- * component with all goals has a weakly fair cycle. Whether it has a strongly fair one is
- * decided when it is complete, and whenever the number of states has doubled. At each doubling,
- * the components with all marks are also probed (round_robin.h).
+ * component with all goals has a weakly fair cycle. Whether it has a strongly fair one, or one
+ * that meets the claim's pairs, is decided when it is complete, and whenever the number of
+ * states has doubled. At each doubling, the components with all marks are also probed
+ * (round_robin.h).
  */
 #include "search/engine.h"
 
@@ -68,7 +69,7 @@ struct scc {
   struct number_list path; /* numbers of the states on the stack */
   struct root *root;
   uint64_t n_roots, roots_capacity;
-  struct fair *fair; /* NULL without fairness */
+  struct fair *fair; /* NULL without fairness and pairs */
   bool is_early;     /* fairness is checked before a component is complete */
   struct region region;
   uint64_t base; /* the number of the region's first state */
@@ -141,17 +142,17 @@ static void set_region(struct scc *d, uint64_t base, uint64_t end) {
   d->region.stopped = false;
 }
 
-/* Appends a path from the region's first state to `start`, of *stem events, and then a cycle
- * through all goals. Only the cycle has to avoid the states that are `outside`. */
-static bool find_lasso(struct scc *d, uint64_t start, uint64_t goals, struct region_path *path,
+/* Appends a path from the region's first state to the cycle's start, of *stem events, and then
+ * the cycle. Only the cycle has to avoid the states that are `outside`. */
+static bool find_lasso(struct scc *d, const struct fair_cycle *cycle, struct region_path *path,
                        uint64_t *stem) {
   struct region *r = &d->region;
   const uint8_t *part = r->outside;
   r->outside = NULL;
-  bool fine = region_walk(r, 0, start, path);
+  bool fine = region_walk(r, 0, cycle->start, path);
   *stem = path->n;
   r->outside = part;
-  return fine && region_cycle(r, start, goals, path);
+  return fine && region_cycle(r, cycle->start, cycle->goals, cycle->words, path);
 }
 
 /* Reports the stack up to the region's first state, followed by a path that ends in a cycle. */
@@ -172,9 +173,8 @@ static bool note_lasso(struct scc *d, const struct region_path *path, uint64_t n
   return fine;
 }
 
-/* Reports a lasso whose cycle goes through the region's state `start` and meets the goals.
- * False if memory ran out. */
-static bool note_cycle(struct scc *d, uint64_t start, uint64_t goals) {
+/* Reports a lasso with such a cycle. False if memory ran out. */
+static bool note_cycle(struct scc *d, const struct fair_cycle *cycle) {
   struct worker *w = d->worker;
   struct region_path path = {0};
   uint64_t before = 0;
@@ -183,7 +183,7 @@ static bool note_cycle(struct scc *d, uint64_t start, uint64_t goals) {
   if (!worker_wants_cycle(w))
     return worker_note_cycle(w, NULL, 0, 0);
   const bool fine =
-      find_lasso(d, start, goals, &path, &before) && note_lasso(d, &path, path.n - before);
+      find_lasso(d, cycle, &path, &before) && note_lasso(d, &path, path.n - before);
   region_path_free(&d->region, &path);
   return fine || w->search->stop;
 }
@@ -204,21 +204,22 @@ static uint64_t survey(struct scc *d, const struct root *first, uint64_t goals) 
 /* Reports an accepting cycle of a component that has all goals, if it has a fair one. False if
  * memory ran out. */
 static bool check_component(struct scc *d, const struct root *root) {
-  struct fair_cycle cycle;
+  struct fair_cycle cycle = {.goals = {d->marks}, .words = 1};
   set_region(d, root->number, end_of(d, root));
   if (d->fair == NULL)
-    return note_cycle(d, 0, d->marks);
+    return note_cycle(d, &cycle);
   if (search_is_decided(d->worker->search))
     return true;
-  const bool fine = fair_find_cycle(d->fair, &d->region, &cycle)
-                        ? note_cycle(d, cycle.start, cycle.goals)
-                        : !d->region.stopped;
+  const bool fine =
+      fair_find_cycle(d->fair, &d->region, &cycle) ? note_cycle(d, &cycle) : !d->region.stopped;
   fair_release(d->fair, &d->region);
   return fine || d->worker->search->stop;
 }
 
+/* True if a component with all goals may still lack a fair cycle. */
 static bool is_strong(const struct scc *d) {
-  return d->worker->search->options->fairness == SEARCH_STRONG;
+  const struct search *s = d->worker->search;
+  return s->options->fairness == SEARCH_STRONG || search_n_pairs(s) > 0;
 }
 
 static bool is_over(const struct scc *d) {
@@ -260,8 +261,9 @@ static void check_early(struct scc *d) {
   for (uint64_t i = 0; is_strong(d) && i < d->n_roots && !is_over(d); i++)
     if (has_cycle_with(&d->root[i], d->goals))
       (void)check_component(d, &d->root[i]);
-  if (d->worker->search->options->limit.depth == 0 && d->ts->stateful == NULL &&
-      d->ts->memory == NULL)
+  const struct search_options *options = d->worker->search->options;
+  if (options->fairness != SEARCH_UNFAIR && options->limit.depth == 0 &&
+      d->ts->stateful == NULL && d->ts->memory == NULL)
     probe(d);
 }
 
@@ -368,7 +370,7 @@ static bool open_scc(struct worker *w) {
   w->listener = &d->listener;
   if (!region_open(&d->region, w))
     return false;
-  if (s->options->fairness == SEARCH_UNFAIR)
+  if (!search_needs_fair_cycle(s))
     return true;
   d->fair = fair_open(w, s->options->fairness, worker_tick);
   if (d->fair == NULL)

@@ -7,7 +7,7 @@
 #include "search/error/errors.h"
 #include "search/error/trail.h"
 #include "search/error/walk.h"
-#include "ts/claim.h"
+#include "ts/product/premises.h"
 
 #include "base/bits.h"
 
@@ -21,8 +21,8 @@ static void clear_inert(const struct ts_shape *shape, uint8_t *state) {
       memset(state + shape->slot[i].offset, 0, shape->slot[i].bytes);
 }
 
-/* True if the trail replays and its cycle closes with all marks. Overwrites the batch's
- * rows. */
+/* True if the trail replays and its cycle closes with all marks and meets all pairs. Overwrites
+ * the batch's rows. */
 static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
                       struct ts_batch *rows, bool ignores_inert) {
   if (ts->shape->n_marks == 0 || trail->n_cycle > trail->n_events)
@@ -31,18 +31,23 @@ static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
   uint64_t missing = bits_lowest(ts->shape->n_marks);
   uint8_t *start = walk_row(rows, 0), *end = walk_row(rows, 1); /* of the cycle */
   uint32_t start_length = 0;
+  struct premise_tally tally = {{0}, {0}};
   struct search_walk walk;
   for (walk_begin(&walk, ts, trail, rows); search_walk_next(&walk);) {
     if (walk.edge != NULL && walk.edge->kind == TS_MODEL_ERROR)
       return false;
-    if (walk.edge != NULL && walk.n > n_stem)
+    if (walk.edge != NULL && walk.n > n_stem) {
       missing &= ~ts_code(ts)->marks(ts, walk.before, walk.before_length, walk.edge->event);
+      if (ts->shape->product_of != NULL)
+        premises_read(ts, walk.state, walk.length, tally.triggered, tally.met);
+    }
     if (walk.n == n_stem) {
       memcpy(start, walk.state, rows->stride);
       start_length = walk.length;
     }
   }
-  if (walk.has_failed || trail->n_cycle == 0 || missing != 0 || walk.length != start_length)
+  if (walk.has_failed || trail->n_cycle == 0 || missing != 0 || !premises_are_met(&tally) ||
+      walk.length != start_length)
     return false;
   memcpy(end, walk.state, rows->stride);
   if (ignores_inert) {
@@ -50,6 +55,40 @@ static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
     clear_inert(ts->shape, end);
   }
   return memcmp(start, end, start_length) == 0;
+}
+
+/* Writes the letter of each state of a lasso but the last, over all atoms of the formula. */
+static void read_letters(const struct ts *ts, const struct search_trail *trail,
+                         struct ts_batch *rows, uint64_t *letter) {
+  const struct claim_whole *whole = ts->shape->product_of->whole;
+  struct search_walk walk;
+  uint32_t fault;
+  for (walk_begin(&walk, ts, trail, rows); search_walk_next(&walk) && walk.n < trail->n_events;)
+    for (uint32_t i = 0; i < whole->n_atoms; i += 64)
+      *letter++ = ts_code(ts)->letter(ts, walk.state, walk.length, whole->first_atom + i,
+                                      MIN_OF(64u, whole->n_atoms - i), &fault);
+}
+
+/* True if the formula, as it was written, holds on a lasso that the claim accepts. That would
+ * be a mistake in how its premises were found. The test is left out if memory is short. */
+static bool satisfies_formula(const struct ts *ts, const struct search_trail *trail,
+                              struct ts_batch *rows, struct budget *budget) {
+  const struct claim *claim = ts->shape->product_of;
+  if (claim == NULL || claim->n_pairs == 0 || claim->whole == NULL || claim->original != NULL)
+    return false;
+  const uint32_t n = trail->n_events;
+  const size_t words = (claim->whole->n_atoms + 63) / 64, bytes = n * words * sizeof(uint64_t);
+  uint64_t *letter = budget_alloc(budget, BUDGET_OTHER, bytes);
+  bool *holds = budget_alloc(budget, BUDGET_OTHER, n * sizeof *holds), is_satisfied = false;
+  if (letter != NULL && holds != NULL) {
+    const struct claim_lasso lasso = {n, n - trail->n_cycle, words, letter};
+    read_letters(ts, trail, rows, letter);
+    is_satisfied =
+        claim->whole->evaluate(claim->whole->formula, &lasso, budget, holds) && holds[0];
+  }
+  budget_free(budget, BUDGET_OTHER, letter, bytes);
+  budget_free(budget, BUDGET_OTHER, holds, n * sizeof *holds);
+  return is_satisfied;
 }
 
 /* The trail may come from a search of the sliced model, which lacks the inert data, so that
@@ -60,7 +99,8 @@ bool search_trail_cycles(const struct ts *ts, const struct search_trail *trail,
   size_t bytes;
   if (!walk_open(&rows, &bytes, ts->shape, budget))
     return false;
-  const bool cycles = cycles_in(ts, trail, &rows, true);
+  const bool cycles =
+      cycles_in(ts, trail, &rows, true) && !satisfies_formula(ts, trail, &rows, budget);
   walk_close(&rows, bytes, budget);
   return cycles;
 }

@@ -81,12 +81,13 @@ static bool add_goals(struct around *a, uint32_t length, struct ts_event event,
     a->goals = more;
   }
   struct around_goals *g = &a->goals[a->n_arcs];
-  *g = (struct around_goals){marks, bits_lowest(s->shape->n_marks)};
+  *g = (struct around_goals){marks | a->pairs.met,
+                             bits_lowest(s->shape->n_marks) | a->pairs.due};
   if (a->fair != NULL) {
     const uint64_t disabled = fair_disabled(a->fair, a->fired, a->row, length);
     g->met |= fair_movers(a->fair, a->row, length, event) |
               (s->options->fairness == SEARCH_WEAK ? disabled : 0);
-    g->due = fair_goals(a->fair) & ~disabled;
+    g->due |= fair_goals(a->fair) & ~disabled;
   }
   return true;
 }
@@ -168,6 +169,11 @@ static bool fire(struct around *a) {
   const uint32_t length = a->kind->get(a->work, a->fired, a->row);
   if (search_stops_in(a->worker->search, a->row, length))
     return true;
+  if (a->has_goals && search_n_pairs(a->worker->search) > 0) {
+    struct around_goals own = {0, 0};
+    premises_read(a->worker->search->ts, a->row, length, &own.due, &own.met);
+    a->pairs = (struct around_goals){own.met << a->first_pair, own.due << a->first_pair};
+  }
   struct ts_events events = around_events(a, length);
   events.skip = a->skip;
   while (around_next_batch(a, &events)) {

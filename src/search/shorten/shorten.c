@@ -187,9 +187,11 @@ static bool explore_and_improve(struct shorten *d, enum roots roots, const uint6
   const bool is_open =
       open_around(d, roots == INITIAL_STATE ? lasso_cost(d) : d->cost_left / ROUND_PART);
   a->skip = skip;
-  if (fairness != SEARCH_UNFAIR && shape->n_marks + fair_processes(shape) <= FAIR_GOALS)
+  a->first_pair = shape->n_marks + (fairness == SEARCH_UNFAIR ? 0 : fair_processes(shape));
+  const bool fits = a->first_pair + search_n_pairs(d->search) <= FAIR_GOALS;
+  if (fairness != SEARCH_UNFAIR && fits)
     a->fair = fair_open(a->worker, fairness, worker_tick_overdue);
-  a->has_goals = !d->plain && (fairness == SEARCH_UNFAIR || a->fair != NULL);
+  a->has_goals = !d->plain && fits && (fairness == SEARCH_UNFAIR || a->fair != NULL);
   if (is_open && add_roots(d, roots) && a->n > 0)
     for (uint64_t most = FIRST_SEARCH; !a->stopped && !is_done; most *= GROWTH) {
       around_explore(a, most, d->trail->n_events);
@@ -337,7 +339,7 @@ void search_shorten_trail(struct search *s) {
                       .searched = searched,
                       .cost_left = cost,
                       .trail = trail,
-                      .plain = s->shape->n_marks == 1 && s->options->fairness == SEARCH_UNFAIR};
+                      .plain = s->shape->n_marks == 1 && !search_needs_fair_cycle(s)};
   if (trail->n_cycle == 0 && !affords_replay(&d))
     return;
   if (cost >= NOTICED_COST && searched >= MIN_COST && s->options->found != NULL)

@@ -53,7 +53,7 @@ static bool closes_from(struct slice *d, uint8_t *row, uint8_t *next, uint32_t l
   const uint8_t *start = memcpy(walk_row(&d->worker->walk, 0), row, d->stride);
   uint64_t missing = bits_lowest(ts->shape->n_marks);
   struct ts_edge edge = {.length = length};
-  if (d->worker->search->options->fairness != SEARCH_UNFAIR) /* elsewhere it may be unfair */
+  if (search_needs_fair_cycle(d->worker->search)) /* elsewhere it may be unfair */
     return memcmp(row, d->cycle_start, d->stride) == 0;
   for (uint32_t i = end_of_stem(d->trail); i < d->trail->n_events; i++) {
     const uint32_t before = edge.length;

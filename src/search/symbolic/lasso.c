@@ -8,6 +8,7 @@
 
 #include "search/symbolic/guide.h"
 
+#include "ts/product/premises.h"
 #include "ts/product/shape.h"
 
 #include "base/bits.h"
@@ -25,6 +26,7 @@ struct walk {
   /* What the cycle has met so far. The arrays are by component. */
   uint64_t marks;
   bool *has_moved, *was_enabled, *was_disabled;
+  struct premise_tally premises;
   /* The step that is being sought. */
   const dd *target;
   dd way; /* the states and inner states that it may reach */
@@ -101,6 +103,12 @@ static void seek_event(struct walk *w) {
 
 static void note_state(struct walk *w) {
   const struct pair_sets *p = w->pairs;
+  for (uint32_t i = 0; i < p->claim->n_pairs; i++) {
+    if (set_contains(p->graph->d, pairs_premise(p, i, CLAIM_TRIGGER), w->state))
+      bits_set(w->premises.triggered, i);
+    if (set_contains(p->graph->d, pairs_premise(p, i, CLAIM_RESPONSE), w->state))
+      bits_set(w->premises.met, i);
+  }
   for (uint32_t i = 0; i < p->n_movers; i++)
     (set_contains(p->graph->d, p->enabled[i], w->state) ? w->was_enabled : w->was_disabled)[i] =
         true;
@@ -192,6 +200,18 @@ static struct demand next_demand(const struct walk *w) {
   return (struct demand){marks & -marks, TS_NONE, false};
 }
 
+/* Walks to the response of each premise that the cycle has triggered. False as for try_walk().
+ */
+static bool try_responses(struct walk *w, dd *within, dd *goal) {
+  for (uint32_t i = 0; !premises_are_met(&w->premises); i = (i + 1) % w->pairs->claim->n_pairs)
+    if (bits_test(w->premises.triggered, i) && !bits_test(w->premises.met, i)) {
+      pairs_responding(w->pairs, goal, within, i);
+      if (!try_walk(w, goal, within))
+        return false;
+    }
+  return true;
+}
+
 /* False if the cycle from the current pair does not close. The set has then shrunk. */
 static bool try_cycle(struct walk *w, dd *within, dd *start, dd *goal) {
   struct pair_sets *p = w->pairs;
@@ -200,8 +220,11 @@ static bool try_cycle(struct walk *w, dd *within, dd *start, dd *goal) {
   start[w->at] = graph_state(p->graph, w->state);
   memset(w->has_moved, 0, 3 * (size_t)p->n_movers * sizeof *w->has_moved);
   w->marks = 0;
+  w->premises = (struct premise_tally){{0}, {0}};
   note_state(w);
   for (;;) {
+    if (!try_responses(w, within, goal))
+      return false;
     const struct demand demand = next_demand(w);
     const bool is_met = w->event.n > first && demand.marks == 0 && demand.mover == TS_NONE;
     if (is_met && is_in(w, start))

@@ -33,6 +33,12 @@ void pairs_add_disabled(struct pair_sets *p, dd *set, const dd *within, uint32_t
     set[q] = graph_union(p->graph, set[q], graph_minus(p->graph, within[q], p->enabled[mover]));
 }
 
+void pairs_responding(struct pair_sets *p, dd *result, const dd *within, uint32_t premise) {
+  for (uint32_t q = 0; q < p->n; q++)
+    result[q] =
+        graph_intersection(p->graph, within[q], pairs_premise(p, premise, CLAIM_RESPONSE));
+}
+
 /* ---- steps ---- */
 
 /* A step of the system from a state that enables the claim's edge, or a stutter step. */
@@ -117,6 +123,17 @@ static void read_edges(struct pair_sets *p) {
   }
 }
 
+static void read_premises(struct pair_sets *p) {
+  struct graph *g = p->graph;
+  dd *undefined = graph_keep(g, 1);
+  p->premise = graph_keep(g, 2 * p->claim->n_pairs);
+  for (uint32_t i = 0; i < p->claim->n_pairs; i++) {
+    graph_read(g, &p->claim->premise[i], &p->premise[2 * i], undefined);
+    for (uint32_t q = 0; q < p->n; q++)
+      p->failing[q] = graph_union(g, p->failing[q], *undefined);
+  }
+}
+
 /* Adds the successors of the reached pairs with this state of the claim, and first all that
  * follow while the claim stays there. `from` is empty before and after; the others are scratch.
  */
@@ -170,6 +187,7 @@ void pairs_explore(struct pair_sets *p) {
   p->looping = pairs_copy(p, NULL);
   p->merged = pairs_copy(p, NULL);
   read_edges(p);
+  read_premises(p);
   reach_all(p);
   for (uint32_t q = 0; q < p->n; q++)
     p->failing[q] = claim->is_error != NULL && claim->is_error[q]

@@ -23,6 +23,7 @@ struct pair_sets {
   dd *reached;          /* from the initial pair */
   uint32_t n_movers;    /* components to be fair to, or 0 */
   dd *enabled;          /* by component: the states in which it can move */
+  dd *premise;          /* see pairs_premise() */
   dd *looping, *merged; /* private */
 };
 
@@ -42,6 +43,12 @@ bool pairs_are_empty(const struct pair_sets *, const dd *);
 /* Replaces `set`, and says whether it has changed. */
 bool pairs_assign(const struct pair_sets *, dd *set, const dd *value);
 void pairs_subtract(struct pair_sets *, dd *set, const dd *removed);
+/* The states in which the trigger, or the response, of one of the claim's premises holds. */
+static inline dd pairs_premise(const struct pair_sets *p, uint32_t premise, uint32_t edge) {
+  return p->premise[2 * premise + edge];
+}
+/* Sets `result` to the pairs of `within` in which the response of a premise holds. */
+void pairs_responding(struct pair_sets *, dd *result, const dd *within, uint32_t premise);
 /* Adds the pairs of `within` in which the component cannot move. */
 void pairs_add_disabled(struct pair_sets *, dd *set, const dd *within, uint32_t mover);
 

@@ -20,6 +20,8 @@ static uint64_t key_of(const struct claim *c, enum search_fairness fairness, boo
     for (uint32_t i = 0; i < e->n_cubes; i++)
       key = hash_chain(hash_chain(key, e->cube[i].positive), e->cube[i].negative);
   }
+  for (uint32_t i = 0; i < c->n_pairs; i++)
+    key = hash_chain(key, key_of(&c->premise[i], fairness, is_audited));
   return key;
 }
 

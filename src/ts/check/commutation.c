@@ -12,6 +12,7 @@
 #include "base/array.h"
 #include "base/bits.h"
 #include "base/system/sort.h"
+#include "ts/product/premises.h"
 
 #include <xxhash.h>
 
@@ -102,9 +103,9 @@ static uint64_t observe(const struct commutation *c, const uint8_t *state, uint3
   uint64_t hash = 0;
   for (uint32_t i = 0; i <= c->subject.n_riders; i++) {
     const struct claim *claim = i == 0 ? c->subject.claim : c->subject.riders[i - 1];
-    if (claim == NULL || claim->n_atoms == 0)
+    if (claim == NULL)
       continue;
-    hash ^= claim_letter(c->ts, claim, state, length, &seen[1]);
+    hash ^= premises_hash_letters(c->ts, claim, state, length, &seen[1]);
     hash = XXH3_64bits_withSeed(seen, sizeof seen, hash);
   }
   for (; seen[0] < n; seen[0]++) {

@@ -220,7 +220,7 @@ static void choose_atoms(struct real_sets *r, const struct check *check) {
     add_atoms(r, 0, check->inner->stepper->shape->n_atoms);
     return;
   }
-  add_atoms(r, check->claim->first_atom, check->claim->n_atoms);
+  add_atoms(r, check->claim->first_atom, claim_n_all_atoms(check->claim));
   for (uint32_t i = 0; i < check->n_riders; i++)
     if (check->riders[i] != NULL)
       add_atoms(r, check->riders[i]->first_atom, check->riders[i]->n_atoms);

@@ -87,13 +87,14 @@ static bool has_moves(const struct claim *claim, uint64_t a, uint64_t b) {
   return true;
 }
 
-static bool has_same_moves(const struct symmetry_check *c, const uint8_t *state,
+static bool has_same_moves(const struct ts *ts, const struct claim *claim, const uint8_t *state,
                            const uint8_t *image, uint32_t length) {
-  const struct ts *ts = c->forward.inner;
-  const struct claim *claim = c->claim;
   uint32_t own_fault = TS_NONE, fault = TS_NONE;
-  if (claim == NULL || claim->n_atoms == 0)
+  if (claim == NULL)
     return true;
+  for (uint32_t i = 0; i < claim->n_pairs; i++)
+    if (!has_same_moves(ts, &claim->premise[i], state, image, length))
+      return false;
   const uint64_t a = claim_letter(ts, claim, state, length, &own_fault);
   const uint64_t b = claim_letter(ts, claim, image, length, &fault);
   if (own_fault != TS_NONE || fault != TS_NONE)
@@ -136,7 +137,7 @@ static const char *difference(struct symmetry_check *c, const struct ts_renaming
     return "the properties";
   if (own->n == 0 && ts_is_valid_end(ts, state, length) != ts_is_valid_end(ts, image, length))
     return "a valid end";
-  return has_same_moves(c, state, image, length) ? NULL : "the moves of the claim";
+  return has_same_moves(ts, c->claim, state, image, length) ? NULL : "the moves of the claim";
 }
 
 /* Tests renaming k of a class on the first row of c->states, and leaves the image in the

@@ -59,7 +59,7 @@ void ts_explain_reads(const struct ts *ts, uint32_t property, const uint8_t *sta
   if (property < e->shape->n_properties)
     e->reads(e, true, property, system_state(ts, state), arena, reads);
   else
-    for (uint32_t i = 0; claim != NULL && i < claim->n_atoms; i++)
+    for (uint32_t i = 0; claim != NULL && i < claim_n_all_atoms(claim); i++)
       e->reads(e, false, claim->first_atom + i, system_state(ts, state), arena, reads);
 }
 

@@ -48,7 +48,8 @@ static bool is_doomed(const struct claim *claim, const struct claim_edge *e) {
 bool invariant_has_form(const struct claim *claim) {
   bool waits = false;
   if (!claim->stutter_invariant || claim->first_transient != 0 || claim->n_marks == 0 ||
-      claim_is_label(claim) || (claim->is_error != NULL && claim->is_error[claim->initial]))
+      claim->n_pairs > 0 || claim->too_large != NULL || claim_is_label(claim) ||
+      (claim->is_error != NULL && claim->is_error[claim->initial]))
     return false;
   for (uint32_t i = claim->first[claim->initial]; i < claim->first[claim->initial + 1]; i++) {
     const struct claim_edge *e = &claim->edge[i];

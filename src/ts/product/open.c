@@ -41,6 +41,13 @@ static int32_t product_measure(const struct ts *ts, const uint8_t *state, uint32
                                      which);
 }
 
+static uint64_t product_letter(const struct ts *ts, const uint8_t *state, uint32_t length,
+                               uint32_t first, uint32_t n, uint32_t *fault) {
+  const struct ts *system = product_of(ts)->system;
+  return ts_code(system)->letter(system, state + PRODUCT_BYTES, length - PRODUCT_BYTES, first,
+                                 n, fault);
+}
+
 static struct product *make_product(struct arena *arena, const struct ts *system,
                                     const struct claim *automaton, struct budget *budget) {
   struct product *p = ARENA_NEW(arena, struct product);
@@ -60,6 +67,7 @@ static struct product *make_product(struct arena *arena, const struct ts *system
                        .ends = product_ends,
                        .initial_cuts = code->initial_cuts == NULL ? NULL : product_initial_cuts,
                        .measure = code->measure == NULL ? NULL : product_measure,
+                       .letter = code->letter == NULL ? NULL : product_letter,
                        .marks = product_marks};
   if (automaton->goal != NULL)
     product_add_backward(p);
@@ -76,8 +84,9 @@ static struct product *make_product(struct arena *arena, const struct ts *system
 /* Everything is allocated in one arena, which jumps to `at` when memory runs out. */
 struct ts *ts_product_open(const struct ts *system, const struct claim *automaton,
                            struct budget *budget, const char **why) {
-  *why = "a state of the automaton has more than 1024 edges";
-  if (product_max_edges(automaton) > PRODUCT_EDGES)
+  *why = automaton->too_large != NULL ? automaton->too_large
+                                      : "a state of its automaton has more than 1024 edges";
+  if (automaton->too_large != NULL || product_max_edges(automaton) > PRODUCT_EDGES)
     return NULL;
   *why = PRODUCT_NO_MEMORY;
   struct arena *arena = arena_open(budget, BUDGET_MODEL);
@@ -93,7 +102,7 @@ struct ts *ts_product_open(const struct ts *system, const struct claim *automato
   arena_guard(arena, NULL);
   if (p->vars == NULL || p->vars->bytes <= PRODUCT_VAR_BYTES)
     return &p->ts;
-  *why = "the claim has more than 256 bytes of variables";
+  *why = "it has more than 256 bytes of variables";
   arena_close(arena);
   return NULL;
 }

@@ -10,6 +10,7 @@
 
 #include "ts/product/claim_steps.h"
 #include "ts/product/next_state.h"
+#include "ts/product/premises.h"
 #include "ts/product/shape.h"
 
 #include <string.h>
@@ -45,9 +46,8 @@ const struct ts *ts_product_model(const struct ts *ts) {
 
 bool ts_product_atom(const struct ts *ts, const uint8_t *state, uint32_t length, uint32_t i,
                      uint32_t *fault) {
-  const struct product *p = product_of(ts);
-  return ts_code(p->system)->letter(p->system, ts_product_system(state), length - PRODUCT_BYTES,
-                                    p->automaton->first_atom + i, 1, fault) != 0;
+  return ts_code(ts)->letter(ts, state, length, ts->shape->product_of->first_atom + i, 1,
+                             fault) != 0;
 }
 
 static inline void put_claim(uint8_t *row, uint32_t state) {
@@ -337,6 +337,8 @@ int32_t product_successors(const struct ts *ts, const uint8_t *state, uint32_t l
     return path_successors(s, cursor, skip);
   const uint64_t letter = claim_letter_at(p->system, claim, s.state_of_claim,
                                           ts_product_system(state), s.length, &fault);
+  if (fault == TS_NONE && claim->n_pairs > 0)
+    fault = premises_fault(p->system, claim, ts_product_system(state), s.length);
   if (fault != TS_NONE)
     return put_fault(p, cursor, skip, fault, out);
   /* The claim of a goal always waits, since product_violated() reports the goal. */

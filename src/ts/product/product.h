@@ -12,7 +12,8 @@
  * system's choice, k is the index of the automaton's edge among those of its state, and E is
  * product_max_edges().
  *
- * The automaton reads atoms of the system. If one that it reads cannot be evaluated, the
+ * The automaton and its pairs read atoms of the system, which the product's ts_code.letter
+ * evaluates too, under the same numbers. If one that they read cannot be evaluated, the
  * product state has a single event, which is a model error. The product has the system's
  * properties, followed by one more if the claim has error states. The claim's faults are
  * numbered after the system's.
@@ -31,7 +32,7 @@
 #define PRODUCT_NO_MEMORY "the memory budget was reached"
 
 /* The system and the automaton must outlive the product. NULL, with a reason in *why, if the
- * automaton has too many edges or variables, or for PRODUCT_NO_MEMORY. */
+ * automaton is too large, or for PRODUCT_NO_MEMORY. */
 struct ts *ts_product_open(const struct ts *system, const struct claim *, struct budget *,
                            const char **why);
 void ts_product_close(struct ts *);

@@ -68,7 +68,7 @@ static struct ts_rows add_stutter_action(struct arena *arena, const struct ts_ro
 static void make_atoms_visible(struct arena *arena, struct ts_control *p,
                                const struct claim *claim) {
   const uint32_t from = p->first_atom_access[claim->first_atom];
-  const uint32_t n = p->first_atom_access[claim->first_atom + claim->n_atoms] - from;
+  const uint32_t n = p->first_atom_access[claim->first_atom + claim_n_all_atoms(claim)] - from;
   struct ts_access *visible = ARENA_ARRAY(arena, p->n_visible + (size_t)n, struct ts_access);
   for (uint32_t i = 0; i < p->n_visible; i++)
     visible[i] = p->visible[i];
@@ -139,6 +139,8 @@ static uint64_t hash_of(uint64_t hash, const struct claim *a) {
     hash ^= a->is_error[i];
     hash = bits_next_random(&hash);
   }
+  for (uint32_t i = 0; i < a->n_pairs; i++)
+    hash = hash_of(hash, &a->premise[i]);
   return hash;
 }
 

@@ -78,7 +78,8 @@ static void add(struct promela_lower *l, const struct claim *claim, const char *
     return;
   }
   l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
-      TS_UNCHECKED_CLAIM, arena_printf(l->arena, "%s (%s)", claim->description, why)};
+      TS_UNCHECKED_CLAIM, arena_printf(l->arena, "%s (%s:%u: %s)", claim->description,
+                                       claim->position.file, claim->position.line, why)};
   while (dead->n > 0 && dead->at[dead->n - 1].claim == l->ir.claims.n)
     dead->n--;
 }
@@ -97,15 +98,17 @@ static void fail_early(struct arena *arena, struct claim *claim) {
 /* The claim NAME+spin exists only if it is asked for by name. It follows the runs that Spin's
  * claim follows, which matters for assertions and accept labels, and where cycles are not
  * searched for. So constant conditions are kept as atoms, as in Spin, unless the claim is then
- * too large, and it also accepts at the accept labels of processes. */
+ * too large, and it also accepts at the accept labels of processes, whatever the premises. */
 static void add_as_spin(struct promela_lower *l, const struct language_options *o,
                         const struct promela_formula *formula) {
   const char *name = arena_printf(l->arena, "%s" CLAIM_AS_SPIN, formula->name), *why = NULL;
   struct claim claim;
   if (o->n_claims == 0 || !is_chosen(o, name))
     return;
-  const bool fits = lower_formula(l, formula, true, &claim, &why) ||
-                    lower_formula(l, formula, false, &claim, &why);
+  const enum premises_use use = lower_has_accept_labels(l) ? PREMISES_IGNORED : o->premises;
+  const bool fits =
+      lower_formula(l, formula, (struct lower_formula_rules){use, true}, &claim, &why) ||
+      lower_formula(l, formula, (struct lower_formula_rules){use, false}, &claim, &why);
   claim.name = name;
   claim.alias = NULL;
   claim.generalised = NULL;
@@ -129,7 +132,8 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
   for (uint32_t i = 0; i < model->formulas.n; i++) {
     const struct promela_formula *formula = model->formulas.at[i];
     if (select_claim(l, o, formula->name, formula->alias)) {
-      const bool fits = lower_formula(l, formula, false, &claim, &why);
+      const bool fits = lower_formula(
+          l, formula, (struct lower_formula_rules){o->premises, false}, &claim, &why);
       lower_split_formula(l, formula, &claim);
       add(l, &claim, fits ? NULL : why);
     }

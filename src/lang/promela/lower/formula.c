@@ -14,25 +14,41 @@
 
 /* ---- atoms ---- */
 
-/* Like lower_atom(), for a lowered condition. An equal atom is reused. */
-bool lower_atom_of(struct promela_lower *l, const char *text, struct ir_expr *e, uint32_t first,
-                   struct claim_cube *cube, bool *too_many) {
+/* An atom or its negation. Without an atom, it is the constant true, or its negation. */
+struct literal {
+  uint32_t atom; /* counted from the claim's first; or TS_NONE */
+  bool is_negated;
+};
+
+/* An equal atom of the claim is reused. A new one is added only if its number is below `limit`.
+ */
+static struct literal literal_of(struct promela_lower *l, const char *text, struct ir_expr *e,
+                                 uint32_t first, uint32_t limit) {
   bool negated = false;
   for (; e->kind == IR_NOT; e = e->a)
     negated = !negated;
-  *cube = (struct claim_cube){0, 0};
   if (e->kind == IR_CONST)
-    return (e->value != 0) != negated;
+    return (struct literal){TS_NONE, (e->value != 0) == negated};
   uint32_t i = first;
   while (i < l->ir.atoms.n && !claim_same_expr(l->ir.atoms.at[i].condition, e))
     i++;
-  if (i - first >= 64) {
+  if (i == l->ir.atoms.n && i - first < limit)
+    ir_add_atom(&l->ir, text != NULL ? text : ir_expr_text(l->arena, e), e->span, e);
+  return (struct literal){i - first, negated};
+}
+
+/* Like lower_atom(), for a lowered condition. */
+bool lower_atom_of(struct promela_lower *l, const char *text, struct ir_expr *e, uint32_t first,
+                   struct claim_cube *cube, bool *too_many) {
+  const struct literal literal = literal_of(l, text, e, first, LTL_ATOMS);
+  *cube = (struct claim_cube){0, 0};
+  if (literal.atom == TS_NONE)
+    return !literal.is_negated;
+  if (literal.atom >= LTL_ATOMS) {
     *too_many = true;
     return false;
   }
-  if (i == l->ir.atoms.n)
-    ir_add_atom(&l->ir, text != NULL ? text : ir_expr_text(l->arena, e), e->span, e);
-  *(negated ? &cube->negative : &cube->positive) = UINT64_C(1) << (i - first);
+  *(literal.is_negated ? &cube->negative : &cube->positive) = UINT64_C(1) << literal.atom;
   return true;
 }
 
@@ -102,9 +118,12 @@ bool lower_atom(struct promela_lower *l, const struct promela_expr *e, uint32_t 
 
 /* ---- formulas ---- */
 
+/* In a formula with its premises. Each new atom is compared with all before it. */
+enum { MAX_ATOMS = 4 * CLAIM_PREMISES };
+
 struct formula_builder {
   struct promela_lower *l;
-  uint32_t first;
+  uint32_t first, limit; /* the formula's first atom, and the most that it may have */
   bool too_many, keeps_constants;
 };
 
@@ -164,7 +183,6 @@ static bool is_borrowed(const struct promela_expr *e, const struct promela_expr 
 static const struct ltl_node *atom_of(struct formula_builder *r, const struct promela_expr *e,
                                       const struct promela_expr *parent) {
   struct arena *arena = r->l->arena;
-  struct claim_cube cube;
   struct ir_expr *condition = condition_of(r->l, e);
   const char *text = atom_text(r->l, e, condition, is_borrowed(e, parent));
   if (r->keeps_constants &&
@@ -173,12 +191,14 @@ static const struct ltl_node *atom_of(struct formula_builder *r, const struct pr
     condition->a = lower_constant(r->l, (int32_t)r->l->ir.atoms.n, e->span);
     condition->b = condition->a;
   }
-  bool satisfiable = lower_atom_of(r->l, text, condition, r->first, &cube, &r->too_many);
-  if (!satisfiable || (cube.positive | cube.negative) == 0)
-    return ltl_node_make(arena, satisfiable ? LTL_TRUE : LTL_FALSE, NULL, NULL, e->span);
+  const struct literal literal = literal_of(r->l, text, condition, r->first, r->limit);
+  r->too_many |= literal.atom != TS_NONE && literal.atom >= r->limit;
+  if (literal.atom == TS_NONE || r->too_many)
+    return ltl_node_make(arena, literal.is_negated ? LTL_FALSE : LTL_TRUE, NULL, NULL, e->span);
   struct ltl_node *node = ltl_node_make(arena, LTL_ATOM, NULL, NULL, e->span);
-  node->atom = (uint32_t)__builtin_ctzll(cube.positive | cube.negative);
-  return cube.negative == 0 ? node : ltl_node_make(arena, LTL_NOT, node, NULL, e->span);
+  node->atom = literal.atom;
+  node->text = r->l->ir.atoms.at[r->first + node->atom].text;
+  return literal.is_negated ? ltl_node_make(arena, LTL_NOT, node, NULL, e->span) : node;
 }
 
 static const struct ltl_node *node_of(struct formula_builder *r, const struct promela_expr *e,
@@ -208,13 +228,12 @@ static const struct ltl_node *split(struct formula_builder *r, const struct prom
     node = ltl_node_make(arena, LTL_ATOM, NULL, NULL, e->span);
     leaf = r->l->lists_conditions ? atom_of(r, e, parent) : NULL;
   }
-  if (leaf != NULL && leaf->op == LTL_NOT) {
-    node->atom = leaf->a->atom;
-    node->text = r->l->ir.atoms.at[r->first + node->atom].text;
-    return ltl_node_make(arena, LTL_NOT, node, NULL, e->span);
+  if (leaf != NULL && leaf->op == LTL_NOT)
+    return leaf;
+  if (leaf != NULL) {
+    node->op = leaf->op;
+    node->atom = leaf->atom;
   }
-  if (leaf != NULL)
-    *node = *leaf;
   if (r->l->lists_conditions && !is_temporal(e) &&
       (is_torn || is_borrowed(e, parent) || !is_balanced(source_squeeze(arena, e->span, 200))))
     node->text = promela_expr_text(arena, e);
@@ -222,10 +241,12 @@ static const struct ltl_node *split(struct formula_builder *r, const struct prom
 }
 
 /* If the conditions are to be listed, the claim will not run, and its atoms become those of
- * claim->formula. */
+ * claim->formula. A formula with too many atoms for that keeps the rest that was translated. */
 void lower_split_formula(struct promela_lower *l, const struct promela_formula *formula,
                          struct claim *claim) {
-  struct formula_builder builder = {.l = l, .first = l->ir.atoms.n};
+  struct formula_builder builder = {.l = l, .first = l->ir.atoms.n, .limit = LTL_ATOMS};
+  if (claim->formula != NULL)
+    return;
   const struct ltl_node *root = split(&builder, formula->formula, NULL, false);
   claim->formula = builder.too_many || root->height > LTL_HEIGHT
                        ? ltl_node_make(l->arena, LTL_TRUE, NULL, NULL, root->span)
@@ -237,9 +258,13 @@ void lower_split_formula(struct promela_lower *l, const struct promela_formula *
 }
 
 bool lower_formula(struct promela_lower *l, const struct promela_formula *formula,
-                   bool keeps_constants, struct claim *claim, const char **why) {
-  struct formula_builder builder = {
-      .l = l, .first = l->ir.atoms.n, .keeps_constants = keeps_constants};
+                   struct lower_formula_rules rules, struct claim *claim, const char **why) {
+  struct formula_builder builder = {.l = l,
+                                    .first = l->ir.atoms.n,
+                                    .limit = rules.premises == PREMISES_IGNORED ? LTL_ATOMS
+                                                                                : MAX_ATOMS,
+                                    .keeps_constants = rules.keeps_constants};
+  struct premises_atoms copies;
   const struct ltl_node *root = node_of(&builder, formula->formula, NULL);
   *claim = (struct claim){.name = formula->name,
                           .alias = formula->alias,
@@ -248,9 +273,16 @@ bool lower_formula(struct promela_lower *l, const struct promela_formula *formul
                           .position = ir_position(formula->span),
                           .first_atom = builder.first,
                           .n_atoms = l->ir.atoms.n - builder.first};
-  *why = "more than 64 different conditions";
+  *why = "it has too many different conditions";
   if (builder.too_many)
     return false;
-  *why = "too many nested operators";
-  return root->height <= LTL_HEIGHT && ltl_claim_make(l->arena, root, claim, why);
+  *why = "it has too many nested operators";
+  if (root->height > LTL_HEIGHT ||
+      !premises_make_claim(l->arena, root, rules.premises, claim, &copies, why))
+    return false;
+  for (uint32_t i = 0; i < copies.n; i++) {
+    const struct ir_property atom = l->ir.atoms.at[builder.first + copies.at[i]];
+    ir_add_atom(&l->ir, atom.text, atom.span, atom.condition);
+  }
+  return true;
 }

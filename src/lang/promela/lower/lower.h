@@ -11,6 +11,7 @@
 
 #include "base/diag.h"
 #include "ir/ir.h"
+#include "lang/ltl/premises.h"
 #include "lang/promela/flow/flow.h"
 #include "lang/promela/parse/ast.h"
 
@@ -257,11 +258,16 @@ const char *lower_never(struct promela_lower *, struct lower_frame *, struct cla
 /* Lowers the selected formulas and never claims. Those that cannot be run are listed as
  * unchecked. */
 void lower_claims(struct promela_lower *, const struct language_options *);
+struct lower_formula_rules {
+  enum premises_use premises;
+  /* A constant condition is an ordinary atom, as in Spin, and does not simplify the automaton.
+   */
+  bool keeps_constants;
+};
 /* Builds the claim that accepts the violations of a formula. Returns false, with the reason in
- * *why, if it would be too large. With `keeps_constants`, a constant condition is an ordinary
- * atom, as in Spin, and does not simplify the automaton. */
-bool lower_formula(struct promela_lower *, const struct promela_formula *, bool keeps_constants,
-                   struct claim *, const char **why);
+ * *why, if it would be too large. */
+bool lower_formula(struct promela_lower *, const struct promela_formula *,
+                   struct lower_formula_rules, struct claim *, const char **why);
 /* Sets claim->formula for the claim of that formula. */
 void lower_split_formula(struct promela_lower *, const struct promela_formula *,
                          struct claim *);

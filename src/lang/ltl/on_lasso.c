@@ -1,0 +1,72 @@
+/* on_lasso.c - see on_lasso.h.
+ *
+ * A temporal operator is a fixed point of its value at the next position. Two backward passes
+ * reach it: the first makes the value at the start of the cycle right, and the second all
+ * others.
+ */
+#include "lang/ltl/on_lasso.h"
+
+#include "base/bits.h"
+#include "base/budget.h"
+
+/* The value of an operator at a position, from those of its operands there. `later` is its own
+ * value at the next position, or for X that of its operand. */
+static bool value_of(enum ltl_op op, bool a, bool b, bool later) {
+  switch (op) {
+  case LTL_NOT:
+    return !a;
+  case LTL_NEXT:
+    return later;
+  case LTL_EVENTUALLY:
+    return a || later;
+  case LTL_ALWAYS:
+    return a && later;
+  case LTL_AND:
+    return a && b;
+  case LTL_OR:
+    return a || b;
+  case LTL_IMPLIES:
+    return !a || b;
+  case LTL_EQUIVALENT:
+    return a == b;
+  case LTL_UNTIL:
+  case LTL_WEAK_UNTIL:
+    return b || (a && later);
+  default:
+    return b && (a || later);
+  }
+}
+
+/* Replaces the values of the first operand by those of the operator. */
+static void apply(enum ltl_op op, const struct claim_lasso *lasso, bool *a, const bool *b) {
+  bool later = op == LTL_ALWAYS || op == LTL_WEAK_UNTIL || op == LTL_RELEASE;
+  for (uint32_t i = lasso->n; i-- > lasso->start;)
+    later = op == LTL_NEXT ? a[i] : value_of(op, a[i], b[i], later);
+  for (uint32_t i = lasso->n; i-- > 0;) {
+    const bool operand = a[i];
+    a[i] = value_of(op, operand, b[i], later);
+    later = op == LTL_NEXT ? operand : a[i];
+  }
+}
+
+bool ltl_on_lasso(const struct ltl_node *f, const struct claim_lasso *lasso,
+                  struct budget *budget, bool *holds) {
+  if (f->a == NULL) {
+    for (uint32_t i = 0; i < lasso->n; i++)
+      holds[i] = f->op == LTL_ATOM ? bits_test(lasso->letter + i * lasso->words, f->atom)
+                                   : f->op == LTL_TRUE;
+    return true;
+  }
+  if (!ltl_on_lasso(f->a, lasso, budget, holds))
+    return false;
+  if (f->b == NULL) {
+    apply(f->op, lasso, holds, holds);
+    return true;
+  }
+  bool *second = budget_alloc(budget, BUDGET_OTHER, lasso->n * sizeof *second);
+  const bool fine = second != NULL && ltl_on_lasso(f->b, lasso, budget, second);
+  if (fine)
+    apply(f->op, lasso, holds, second);
+  budget_free(budget, BUDGET_OTHER, second, lasso->n * sizeof *second);
+  return fine;
+}
