@@ -4,6 +4,7 @@
 #define CAIRN_BASE_ASCII_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 static inline bool ascii_is_digit(char c) {
   return c >= '0' && c <= '9';
@@ -20,6 +21,14 @@ static inline bool ascii_is_name_start(char c) {
 
 static inline bool ascii_is_name_part(char c) {
   return ascii_is_name_start(c) || ascii_is_digit(c);
+}
+
+/* The number of letters, digits and underscores with which the text begins. */
+static inline size_t ascii_word_length(const char *text) {
+  size_t n = 0;
+  while (ascii_is_name_part(text[n]))
+    n++;
+  return n;
 }
 
 #endif

@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 /* The number of elements of an array. */
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
@@ -38,6 +39,13 @@ static inline uint64_t bits_min(uint64_t a, uint64_t b) {
 
 static inline uint32_t bits_min32(uint32_t a, uint32_t b) {
   return a < b ? a : b;
+}
+
+/* Reads eight bytes at any alignment. */
+static inline uint64_t bits_load(const uint8_t *at) {
+  uint64_t word;
+  memcpy(&word, at, sizeof word);
+  return word;
 }
 
 /* Bits needed to distinguish `values` values; 0 for one value or none. */

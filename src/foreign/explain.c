@@ -166,9 +166,7 @@ const char *foreign_values(const struct ts_explain *x, uint32_t property, const 
   if (property < f->model->n_invariants)
     return NULL;
   for (const char *at = f->shape.property[property].text; *at != '\0';) {
-    size_t length = 0;
-    while (ascii_is_name_part(at[length]))
-      length++;
+    const size_t length = ascii_word_length(at);
     const char *one =
         length == 0 || ascii_is_digit(*at) ? NULL : value_named(f, at, length, state, arena);
     if (one != NULL && !is_listed(all, one))

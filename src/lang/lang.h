@@ -31,7 +31,7 @@ struct language_options {
   const char *const *link;       /* files and compiler arguments for embedded C */
   uint32_t n_includes, n_claim_files, n_links;
   bool ignores_xr_xs;
-  bool ignores_assertions; /* they are evaluated, but never fail */
+  bool ignores_assertions; /* assertions are evaluated, but never fail */
   bool skips_claims; /* Promela may take no names below as "none", if it has no trace to lose */
   /* names of the claims and formulas to check; "none": none; NULL: all */
   const char *const *claim;
@@ -39,7 +39,7 @@ struct language_options {
   const char *const *formula; /* LTL formulas of the command line, parsed later */
   uint32_t n_formulas;
   enum premises_use premises; /* of all formulas */
-  const char *const *goal;    /* the expressions of --reachable, likewise */
+  const char *const *goal;    /* the expressions of --reachable, parsed later */
   uint32_t n_goals;
   /* All claims are replaced by those for their conditions (conditions.h). */
   bool lists_conditions;

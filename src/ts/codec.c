@@ -142,7 +142,7 @@ void codec_force_portable(struct codec *c) {
 void codec_observe(struct codec *c, const uint8_t *row, uint32_t length) {
   assert(length <= 8 * c->words);
   for (uint32_t i = 0; i <= c->words; i++) {
-    const uint64_t word = i < c->words ? pack_load(row + 8 * i) : length;
+    const uint64_t word = i < c->words ? bits_load(row + 8 * i) : length;
     c->ones[i] |= word;
     c->zeros[i] |= ~word;
   }
@@ -225,7 +225,7 @@ bool codec_extend(struct codec *c) {
 /* Word i of an encoded state, which is 0 beyond its end. */
 static inline uint64_t word_of(struct codec_state state, uint32_t i) {
   return 8 * i < state.bytes
-             ? pack_load(state.at + 8 * i) & bits_lowest(8 * (state.bytes - 8 * i))
+             ? bits_load(state.at + 8 * i) & bits_lowest(8 * (state.bytes - 8 * i))
              : 0;
 }
 
@@ -256,7 +256,7 @@ PACK_INLINE bool encode_changes(struct codec *restrict c, const uint8_t *row, ui
                                 MIN_OF(words - from, 64));
     for (; left != 0; left &= left - 1) {
       const size_t i = from + (uint32_t)__builtin_ctzll(left);
-      lacking |= change(c, i, pack_load(row + 8 * i), &n);
+      lacking |= change(c, i, bits_load(row + 8 * i), &n);
     }
   }
   for (size_t k = 0; k < n; k++) {
@@ -313,7 +313,7 @@ PACK_BMI2 static bool encode_whole(struct codec *restrict c, const uint8_t *rest
   uint64_t lacking = difference[words] & ~c->covered[words];
   for (size_t i = 0; i < words; i++) {
     __asm__ volatile(""); /* vector code does not pay for so few words */
-    difference[i] = pack_load(row + 8 * i) ^ c->reference[i];
+    difference[i] = bits_load(row + 8 * i) ^ c->reference[i];
     lacking |= difference[i] & ~c->covered[i];
   }
   const struct field *f = c->field;

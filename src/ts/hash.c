@@ -90,7 +90,7 @@ void hash_close(struct hash *h) {
 static inline uint64_t mix_all(const struct hash *h, const uint8_t *row, uint32_t words) {
   uint64_t sum = 0;
   for (uint32_t i = 0; i < words; i++)
-    sum ^= fold(pack_load(row + 8 * i), h->key[i]);
+    sum ^= fold(bits_load(row + 8 * i), h->key[i]);
   return sum;
 }
 
@@ -103,7 +103,7 @@ uint64_t hash_raw(const struct hash *h, const uint8_t *row, uint32_t length) {
 
 static inline uint64_t mix_change(const struct hash *h, const uint8_t *old, const uint8_t *new,
                                   uint32_t i) {
-  uint64_t a = pack_load(old + 8 * (size_t)i), b = pack_load(new + 8 * (size_t)i);
+  uint64_t a = bits_load(old + 8 * (size_t)i), b = bits_load(new + 8 * (size_t)i);
   return fold(a, h->key[i]) ^ fold(b, h->key[i]);
 }
 
@@ -182,7 +182,7 @@ PACK_BMI2 static void follow_native(struct hash *h, const uint8_t *row) {
          left != 0; left &= left - 1) {
       const uint32_t i = from + (uint32_t)__builtin_ctzll(left);
       sum ^= mix_change(h, last, row, i);
-      h->last[i] = pack_load(row + 8 * (size_t)i);
+      h->last[i] = bits_load(row + 8 * (size_t)i);
     }
   h->last_sum = sum;
 }
@@ -211,7 +211,7 @@ static inline __attribute__((always_inline)) void hash_short(const struct hash *
   for (uint32_t i = from; i < batch->n; i++, row += batch->stride) {
     uint64_t sum = fixed ? start : start ^ batch->edge[i].length;
     for (uint32_t k = 0; k < words; k++)
-      sum ^= fold(pack_load(row + 8 * k), key[k]);
+      sum ^= fold(bits_load(row + 8 * k), key[k]);
     raw[i] = sum;
     hash[i] = hash_finish(sum);
   }

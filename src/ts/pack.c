@@ -187,7 +187,7 @@ PACK_INLINE void gather(const struct pack *p, const uint8_t *row, uint32_t words
   const struct pack_moves *moves = p->moves;
   uint64_t buffer = 0;
   for (uint32_t i = 0; i < words; i++) {
-    uint64_t value = word(w[i].mask, &moves[i], pack_load(row + 8 * i));
+    uint64_t value = word(w[i].mask, &moves[i], bits_load(row + 8 * i));
     buffer |= value << w[i].fill;
     if (w[i].spill > 0) { /* depends only on the layout, so it is predictable */
       pack_store(out, buffer);
@@ -212,7 +212,7 @@ PACK_INLINE uint32_t gather_sparse(const struct pack *p, const uint8_t *row, uin
     uint64_t bitmap = find_nonzero(row, words <= from ? 0 : MIN_OF(words - from, 64));
     for (uint64_t left = bitmap; left != 0; left &= left - 1) {
       uint32_t i = (uint32_t)__builtin_ctzll(left);
-      pack_store(at, word(w[i].mask, &moves[from + i], pack_load(row + 8 * i)));
+      pack_store(at, word(w[i].mask, &moves[from + i], bits_load(row + 8 * i)));
       at += w[i].bytes;
     }
     for (uint32_t i = from / 8; i < p->bitmap_bytes && i < from / 8 + 8; i++, bitmap >>= 8)
@@ -373,7 +373,7 @@ uint32_t pack_row(const struct pack *p, const uint8_t *row, uint32_t length, uin
 static inline uint64_t bits_from(const uint8_t *packed, uint32_t from, uint32_t bits) {
   const uint8_t *at = packed + from / 8;
   uint32_t shift = from % 8;
-  uint64_t value = pack_load(at) >> shift;
+  uint64_t value = bits_load(at) >> shift;
   if (shift + bits > 64)
     value |= (uint64_t)at[8] << (64 - shift);
   return value;
@@ -405,7 +405,7 @@ PACK_INLINE void scatter_sparse(const struct pack *p, const uint8_t *packed, uin
     memcpy(&bitmap, packed + from / 8, MIN_OF(bytes, 8));
     for (; bitmap != 0; bitmap &= bitmap - 1) {
       uint32_t i = (uint32_t)__builtin_ctzll(bitmap);
-      pack_store(row + 8 * i, word(w[i].mask, &moves[i], pack_load(at)));
+      pack_store(row + 8 * i, word(w[i].mask, &moves[i], bits_load(at)));
       at += w[i].bytes;
     }
   }

@@ -50,12 +50,6 @@ struct pack {
   uint32_t *end;              /* [words + 1]: total bits of all earlier words */
 };
 
-static inline uint64_t pack_load(const uint8_t *at) {
-  uint64_t word;
-  memcpy(&word, at, sizeof word);
-  return word;
-}
-
 static inline void pack_store(uint8_t *at, uint64_t word) {
   memcpy(at, &word, sizeof word);
 }
@@ -121,7 +115,7 @@ static inline uint64_t pack_differences_portable(const uint8_t *a, const uint8_t
                                                  uint32_t n) {
   uint64_t bitmap = 0;
   for (uint32_t i = 0; i < n; i++)
-    bitmap |= (uint64_t)(pack_load(a + 8 * i) != pack_load(b + 8 * i)) << i;
+    bitmap |= (uint64_t)(bits_load(a + 8 * i) != bits_load(b + 8 * i)) << i;
   return bitmap;
 }
 
@@ -165,7 +159,7 @@ PACK_BMI2 static inline uint64_t pack_differences_native(const uint8_t *a, const
 PACK_INLINE uint64_t pack_bitmap_range(const uint8_t *row, uint32_t from, uint32_t n) {
   uint64_t bitmap = 0;
   for (uint32_t i = from; i < n; i++)
-    bitmap |= (uint64_t)(pack_load(row + 8 * i) != 0) << i;
+    bitmap |= (uint64_t)(bits_load(row + 8 * i) != 0) << i;
   return bitmap;
 }
 

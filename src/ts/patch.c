@@ -75,12 +75,12 @@ PACK_INLINE uint8_t *put_words(const struct pack *p, const uint8_t *row, struct 
   for (uint32_t from = r.from; from < r.to; from += STEP) {
     uint32_t n = MIN_OF(r.to - from, STEP);
     uint64_t nonzero = find_nonzero(row + 8 * (size_t)from, n),
-             all = pack_load(bitmap + from / 8);
+             all = bits_load(bitmap + from / 8);
     all &= ~(bits_lowest(n) << from % 8);
     pack_store(bitmap + from / 8, all | nonzero << from % 8);
     for (; nonzero != 0; nonzero &= nonzero - 1) {
       uint32_t i = from + (uint32_t)__builtin_ctzll(nonzero);
-      pack_store(out, word(p->word[i].mask, &p->moves[i], pack_load(row + 8 * (size_t)i)));
+      pack_store(out, word(p->word[i].mask, &p->moves[i], bits_load(row + 8 * (size_t)i)));
       out += p->word[i].bytes;
     }
   }

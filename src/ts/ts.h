@@ -73,7 +73,7 @@ struct ts_owner {
 
 /* The parts of a qualified name. In "P[2]:n:43[1]", the declared name is "n". */
 struct ts_scope {
-  const struct ts_owner *owner; /* or NULL */
+  const struct ts_owner *owner; /* may be NULL */
   /* If an inner block repeats a name: its line, and the length of the declared name. Else 0. */
   uint32_t line, length;
 };
@@ -84,7 +84,7 @@ struct ts_variable { /* a variable, array, control location or channel part */
   uint32_t component;
   uint32_t first_slot, n_slots;
   bool is_array, is_location;
-  bool is_unit;     /* of a net: its value says which of the places in `values` has the token */
+  bool is_unit;     /* in a net: its value says which of the places in `values` has the token */
   bool is_hidden;   /* omitted from reports, as where the model prints its own states */
   bool is_internal; /* the number of processes, the type of one, or the counter of a loop */
   /* The pattern for an element's name, with "[]" for each index ("r[].in.a[]"), and the number
@@ -97,7 +97,7 @@ struct ts_variable { /* a variable, array, control location or channel part */
   uint32_t n_values;
   const char *type; /* as the language names it */
   struct ts_position position;
-  const struct ts_call *call; /* whose body declares it, or NULL */
+  const struct ts_call *call; /* the call whose body declares it, or NULL */
   /* Processes that exist at different times may share a part of the state vector. The variable
    * exists only while slot `exists_slot` has a value from exists_min to exists_max. If
    * exists_max is 0, it always exists. */
@@ -140,8 +140,8 @@ struct ts_mover {     /* one process's part of an action */
   bool is_merged;       /* the next step of its process is in the same event only by merging */
   uint32_t statement;   /* its index in ts_notes.statement, if there are any */
   uint32_t fence_place; /* 1 + the place in struct ts_weak that comes right after it, or 0 */
-  const struct ts_owner *owner; /* or NULL */
-  const char *name;             /* of the process; NULL: use the component's name */
+  const struct ts_owner *owner; /* may be NULL */
+  const char *name;             /* the process's name; NULL: use the component's name */
   const char *from, *to;        /* control locations, or NULL */
   const char *text;             /* the statement on one line */
   const char *sync;             /* its channel operation, if the action has two movers */
@@ -192,16 +192,16 @@ struct ts_spin_text {
 struct ts_fault {
   const char *message; /* one sentence, without the position */
   struct ts_position position;
-  const struct ts_spin_text *spin_text; /* of an assertion, under --spin; else NULL */
+  const struct ts_spin_text *spin_text; /* an assertion's text, under --spin; else NULL */
   bool is_assertion;  /* even if the event never ends, and so has no successor */
   bool is_limit;      /* a limit of Cairn, not a mistake in the model */
   bool is_overflow;   /* a limit: a buffer of weak memory is full */
   bool is_trace;      /* an assertion that is reported as a violated `trace` */
   bool is_exclusive;  /* a model error that is reported as a violated `xr` or `xs` */
   bool is_index;      /* a model error that an index out of range may cause */
-  bool is_channel;    /* likewise for a value that is no channel */
+  bool is_channel;    /* a model error that a value which is no channel may cause */
   bool is_rejection;  /* no error: a monitor has rejected the output */
-  bool has_successor; /* its event may have one without being a failed assertion */
+  bool has_successor; /* its event may have a successor without being a failed assertion */
   bool is_late;       /* numbered after the other faults, whose numbers older trails rely on */
 };
 
@@ -209,7 +209,7 @@ struct ts_fault {
  * it. */
 struct ts_statement {
   const char *process, *text; /* `process` is the template's name */
-  const char *format;         /* of a print, as in struct ts_print; else NULL */
+  const char *format;         /* a print's format, as in struct ts_print; else NULL */
   struct ts_position position;
   struct ts_position call_site; /* for a statement of an inline: the position of the call */
   const void *call;             /* identifies that call */
@@ -228,7 +228,7 @@ struct ts_print {     /* a print statement */
   struct ts_position position;
 };
 
-struct ts_field { /* of a message */
+struct ts_field { /* a field of a message */
   uint32_t n_values;
   const char *const *values; /* names of the values, or NULL */
   bool is_channel;           /* the values are channel numbers */
@@ -255,7 +255,7 @@ struct ts_channel {
 enum ts_merging {
   TS_MERGE_DEFAULT,
   TS_MERGE_FAIR,  /* also preserves which processes are enabled */
-  TS_MERGE_LEGACY /* of trail format 3 and checkpoint format 14: also merges atomic loops */
+  TS_MERGE_LEGACY /* as in trail format 3 and checkpoint format 14: also merges atomic loops */
 };
 
 /* Errors of a Petri net that no single state or event causes. Such an error has the index
@@ -294,7 +294,7 @@ struct ts_printer {
 
 /* Information for reports that only some languages provide. */
 struct ts_notes {
-  const struct ts_printer *printer; /* or NULL */
+  const struct ts_printer *printer; /* may be NULL */
   const struct ts_explain *explain; /* ts/describe/explain.h, or NULL */
   const struct ts_weak *weak;       /* ts/weak.h; NULL under sequential consistency */
   const char *const *unselected;    /* names of claims in the text that were not loaded */
@@ -321,7 +321,7 @@ struct ts_unchecked {
     TS_UNCHECKED_CLAIM,       /* a formula, a never claim or a property process */
     TS_UNCHECKED_ACCEPTANCE,  /* the accepting states of the system's processes */
     TS_UNCHECKED_TRACE,       /* a trace or notrace assertion */
-    TS_UNCHECKED_DETERMINISM, /* of a process that is declared deterministic */
+    TS_UNCHECKED_DETERMINISM, /* that a process which is declared deterministic is so */
     TS_UNCHECKED_START /* the initial state may be another; this concerns every property */
   } kind;
   const char *text; /* names it, for messages */
@@ -330,7 +330,7 @@ struct ts_unchecked {
 /* The constant description of a model. Each array `x` has n_xs elements. */
 struct ts_shape {
   const char *name;       /* the model's file name */
-  uint64_t model_hash;    /* of the text and the options that change its meaning */
+  uint64_t model_hash;    /* covers the text and the options that change its meaning */
   uint32_t max_bytes;     /* longest vector */
   bool fixed_length;      /* all vectors have max_bytes bytes */
   bool deadlock_is_error; /* unless the user says otherwise */
@@ -379,7 +379,7 @@ struct ts_shape {
   const struct ts_facts *facts;       /* ts/facts.h; NULL if nothing is assumed */
   const struct ts_control *control;   /* ts/control.h; NULL unless requested and known */
   const struct ts_symmetry *symmetry; /* ts/symmetry.h; NULL unless requested */
-  const struct ts_group *renamings; /* of a quotient (ts/quotient.h) or its product; or NULL */
+  const struct ts_group *renamings; /* set in a quotient (quotient.h) or its product; or NULL */
 };
 
 /* The notes of a shape, or empty ones. */
@@ -398,15 +398,15 @@ static inline bool ts_has_unchecked_start(const struct ts_shape *shape) {
 
 struct ts {
   const struct ts_fragments *fragments; /* embedded C, or NULL; must be first (see abi.h) */
-  const struct ts_monitor *monitor;     /* or NULL; must be second */
+  const struct ts_monitor *monitor;     /* may be NULL; must be second */
   const struct ts_shape *shape;
   _Atomic(const struct ts_code *) code;
   const void *self; /* private data of a decorator or of a model written in C */
   /* The decorator that keeps data about the states it has seen (ts/unmatched.h), or NULL. It is
    * reset before each search. */
   struct ts *stateful;
-  struct ts_memory *memory;         /* ts/memory.h; NULL: the model has none */
-  struct ts_memory *statics;        /* of a model in C, which are never reset; or NULL */
+  struct ts_memory *memory;  /* ts/memory.h; NULL: the model has none */
+  struct ts_memory *statics; /* the variables of a model in C, which are never reset; or NULL */
   const struct ts_stepper *stepper; /* ts/stepper.h; NULL in a decorator or a model in C */
   /* The code keeps data between calls, so only one thread may use it. Otherwise any number of
    * threads may call it at once, each with its own batch. */

@@ -92,9 +92,7 @@ static bool is_defined(const struct options *o, const char *name) {
 }
 
 static const char *read_macro(struct sizes *s, const struct options *o, const char *text) {
-  size_t length = 0;
-  while (ascii_is_name_part(text[length]))
-    length++;
+  const size_t length = ascii_word_length(text);
   if (length == 0 || ascii_is_digit(*text) || text[length] != '=')
     return "write the name of a macro and its values, as in N=2..6";
   if (s->n_macros == SIZES_MAX_MACROS)

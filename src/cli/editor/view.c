@@ -379,13 +379,6 @@ json_t *view_variables(struct debug_view *v, json_int_t reference) {
 
 /* ---- expressions ---- */
 
-static size_t word_length(const char *at) {
-  size_t n = 0;
-  while (ascii_is_name_part(at[n]))
-    n++;
-  return n;
-}
-
 enum match { MATCH_NONE, MATCH_UNIQUE, MATCH_AMBIGUOUS };
 
 /* Finds the local of this name that the frame sees, preferring that of the innermost call.
@@ -396,7 +389,7 @@ static enum match find_local(const struct debug_view *v, const struct frame *f,
                              const char *word, struct value *out) {
   const struct ts_shape *shape = v->recording->shape;
   const struct ts_call *nearest = NULL;
-  const size_t n = word_length(word);
+  const size_t n = ascii_word_length(word);
   enum match found = MATCH_NONE;
   struct value value;
   for (struct value_cursor i = {0}; i.slot < shape->n_slots; value_advance(shape, &i)) {
@@ -405,7 +398,7 @@ static enum match find_local(const struct debug_view *v, const struct frame *f,
     const struct ts_call *call = value.variable->call;
     const struct value_name name = value_name(&value);
     const char *local = local_name(name.at, f->process);
-    if (local == NULL || word_length(local) != n || memcmp(local, word, n) != 0 ||
+    if (local == NULL || ascii_word_length(local) != n || memcmp(local, word, n) != 0 ||
         !is_within(f->call, call) || !is_within(call, nearest))
       continue;
     const bool is_repeated = value.scope->line > 0;
@@ -436,11 +429,11 @@ static bool is_selected(const struct debug_view *v, const char *begin, const cha
     else if (at[-1] == '[')
       depth--;
   }
-  while (at > begin && word_length(at - 1) > 0)
+  while (at > begin && ascii_word_length(at - 1) > 0)
     at--;
-  const size_t n = word_length(at);
+  const size_t n = ascii_word_length(at);
   for (uint32_t i = 0; n > 0 && i < v->processes.n; i++)
-    if (word_length(v->processes.at[i].process) == n &&
+    if (ascii_word_length(v->processes.at[i].process) == n &&
         memcmp(v->processes.at[i].process, at, n) == 0)
       return true;
   return false;
@@ -452,7 +445,7 @@ static const char *with_arguments(const struct debug_view *v, const struct ts_ca
   size_t size = 0;
   FILE *out = open_memstream(buffer, &size);
   for (const char *at = text; out != NULL && *at != '\0';) {
-    const size_t n = word_length(at) > 0 ? word_length(at) : 1;
+    const size_t n = ascii_word_length(at) > 0 ? ascii_word_length(at) : 1;
     const char *argument = is_selected(v, text, at) ? NULL : argument_for(call, at, n);
     fwrite(argument != NULL ? argument : at, 1, argument != NULL ? strlen(argument) : n, out);
     at += n;
@@ -481,7 +474,7 @@ static bool qualify(const struct debug_view *v, const struct frame *f, const cha
   const struct ts_waiter *p = process_named(v, f->process);
   struct value local;
   for (const char *at = text; *at != '\0';) {
-    const size_t n = word_length(at);
+    const size_t n = ascii_word_length(at);
     const bool is_whole_expression = text[n] == '\0'; /* the text is no longer than the word */
     const bool may_be_local = n > 0 && f->process != NULL && !is_selected(v, text, at);
     const enum match found = may_be_local ? find_local(v, f, at, &local) : MATCH_NONE;

@@ -38,20 +38,13 @@ uint32_t entry_context(struct arena *arena, const struct source *s, uint32_t lin
 
 /* ---- the code ---- */
 
-static size_t word_length(const char *at) {
-  size_t n = 0;
-  while (ascii_is_name_part(at[n]))
-    n++;
-  return n;
-}
-
 static bool is_word(const char *at, const char *word) {
-  return strncmp(at, word, strlen(word)) == 0 && word_length(at) == strlen(word);
+  return strncmp(at, word, strlen(word)) == 0 && ascii_word_length(at) == strlen(word);
 }
 
 /* The end of a name and of its arguments, if it has any. */
 static const char *call_end(const char *at) {
-  at += word_length(at);
+  at += ascii_word_length(at);
   at += strspn(at, " ");
   for (int depth = 0; *at != '\0' && (depth > 0 || *at == '('); at = comments_code_end(at))
     depth += (*at == '(' ? 1 : 0) - (*at == ')' ? 1 : 0);
@@ -71,7 +64,7 @@ static bool only_prints(const struct campaign *c, struct arena *arena, const cha
       continue;
     const char *name = mutant_quote(
         arena, (struct span){s->span.source, s->span.begin, s->extent.end}, TEXT_WIDTH);
-    const char *rest = name + word_length(name);
+    const char *rest = name + ascii_word_length(name);
     const char *body = code_of(
         c, arena, s->kind == SYMBOL_INLINE || *rest == '(' ? call_end(name) : rest, depth + 1);
     return body[strspn(body, "{}")] == '\0';
@@ -86,9 +79,9 @@ static char *code_of(const struct campaign *c, struct arena *arena, const char *
   char *code = arena_printf(arena, "%s", text), *out = code;
   for (const char *at = text;
        *at != '\0' && (depth == 0 || out == code || strchr("{}", out[-1]) != NULL);) {
-    const size_t word = word_length(at), n = word > 0                    ? word
-                                             : strncmp(at, "->", 2) == 0 ? 2
-                                                                         : 1;
+    const size_t word = ascii_word_length(at), n = word > 0                    ? word
+                                                   : strncmp(at, "->", 2) == 0 ? 2
+                                                                               : 1;
     const bool is_filler = word > 0
                                ? is_word(at, "skip") || is_word(at, "fi") || is_word(at, "od")
                                : n == 2 || strchr(" \t\r;\\", *at) != NULL;
@@ -115,7 +108,8 @@ void entry_set_code(const struct campaign *c, struct baseline_entry *e) {
   size_t n = strlen(e->text);
   e->is_cut = n > TEXT_WIDTH / 2 && strcmp(e->text + n - strlen("…"), "…") == 0;
   n -= e->is_cut ? strlen("…") : 0;
-  while (e->is_cut && n > 0 && (e->text[n - 1] == '-' || word_length(e->text + n - 1) > 0))
+  while (e->is_cut && n > 0 &&
+         (e->text[n - 1] == '-' || ascii_word_length(e->text + n - 1) > 0))
     n--;
   const char *code = entry_code(c, scratch, arena_text(scratch, e->text, n));
   e->code = *code == '\0' ? e->text : arena_printf(c->loaded.arena, "%s", code);

@@ -106,9 +106,7 @@ static void add_token(struct reader *r, const char *text, uint32_t offset) {
 static const char *token_end(const char *at) {
   if (!ascii_is_name_part(*at))
     return strncmp(at, "->", 2) == 0 ? at + 2 : comments_code_end(at);
-  while (ascii_is_name_part(*at))
-    at++;
-  return at;
+  return at + ascii_word_length(at);
 }
 
 /* Returns what follows the token or blank. */

@@ -55,9 +55,7 @@ static void scan_file(struct scan *scan, const struct source *file) {
     if (d.opening != '\0')
       note_include(scan, file->name, &d);
   for (const char *at = file->text; *at != '\0';) {
-    int n = 0;
-    while (ascii_is_name_part(at[n]))
-      n++;
+    const int n = (int)ascii_word_length(at);
     if (n > 0 && isalpha((unsigned char)at[*at == '_' ? 1 : 0]))
       spin_add(scan->s, &scan->names, "%.*s", n, at);
     at += n > 0 ? n : 1;

@@ -117,7 +117,7 @@ struct buchi *clean_marks(const struct buchi *b) {
   for (uint32_t i = 0; i < c->n; i++) {
     kept[i] = c->accepting[i] ? needed_marks(b, c, i) : 0;
     const uint32_t n = (uint32_t)__builtin_popcountll(kept[i]);
-    most = n > most ? n : most;
+    most = MAX_OF(n, most);
   }
   struct buchi like = *b;
   like.n_marks = most;

@@ -92,7 +92,7 @@ static const struct core *intern(struct core_set *set, const struct core *wanted
     of[i] = wanted->operand[i];
     size += of[i]->size;
   }
-  f->size = size < UINT32_MAX ? (uint32_t)size : UINT32_MAX;
+  f->size = (uint32_t)MIN_OF(size, UINT32_MAX);
   f->operand = of;
   f->traits = traits_of(f);
   *ARENA_PUSH(set->arena, &set->all) = f;

@@ -35,7 +35,7 @@ struct core {
   enum core_op op;
   uint32_t id;
   uint32_t traits;
-  uint32_t atom; /* of a literal */
+  uint32_t atom; /* a literal's atom */
   bool negated;
   uint32_t size; /* nodes if written as a tree; saturates at UINT32_MAX */
   uint32_t n;

@@ -29,7 +29,7 @@ struct build {
   bool suspend;
   const uint64_t **set; /* [state]: its set of alternating states */
   uint32_t n;
-  struct hash_table index; /* of the states, by set */
+  struct hash_table index; /* finds states by their set */
   uint64_t *reached;
   struct buchi_edges edges;
 };

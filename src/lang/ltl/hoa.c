@@ -481,7 +481,7 @@ static bool read_item(struct reader *r) {
       {"Alias", read_alias},          {"Acceptance", read_acceptance}, {"name", read_name},
       {"properties", read_properties}};
   r->text.token = hoa_token_at(r->text.source, header.end + 1);
-  for (size_t i = 0; i < sizeof known / sizeof known[0]; i++)
+  for (size_t i = 0; i < COUNT_OF(known); i++)
     if (hoa_token_is(r->text.source, header, known[i].name))
       return known[i].read(r);
   if (isupper((unsigned char)r->text.source->text[header.begin]))

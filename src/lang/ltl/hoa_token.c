@@ -1,7 +1,8 @@
 /* hoa_token.c - the tokens of the Hanoi omega-automata format (Babiak and others 2015). */
 #include "lang/ltl/hoa_token.h"
 
-#include <ctype.h>
+#include "base/ascii.h"
+
 #include <string.h>
 
 /* Returns the offset after a comment, or the end of the text if it is not closed. Comments
@@ -26,7 +27,7 @@ static uint32_t skip_comment(const struct source *s, uint32_t from) {
 
 static uint32_t skip_blank(const struct source *s, uint32_t from) {
   for (;;) {
-    while (from < s->length && isspace((unsigned char)s->text[from]))
+    while (from < s->length && ascii_is_space(s->text[from]))
       from++;
     if (from + 1 >= s->length || s->text[from] != '/' || s->text[from + 1] != '*')
       return from;
@@ -34,12 +35,8 @@ static uint32_t skip_blank(const struct source *s, uint32_t from) {
   }
 }
 
-static bool begins_name(char c) {
-  return isalpha((unsigned char)c) || c == '_';
-}
-
 static bool is_name_char(char c) {
-  return isalnum((unsigned char)c) || c == '_' || c == '-';
+  return ascii_is_name_part(c) || c == '-';
 }
 
 /* A name, an @alias, or a header such as `States:`, whose token excludes the colon. */
@@ -56,10 +53,10 @@ static struct hoa_token name_at(const struct source *s, uint32_t from) {
 static struct hoa_token number_at(const struct source *s, uint32_t from) {
   struct hoa_token t = {.kind = HOA_T_NUMBER, .begin = from, .end = from};
   uint64_t value = 0;
-  for (; t.end < s->length && isdigit((unsigned char)s->text[t.end]); t.end++)
+  for (; t.end < s->length && ascii_is_digit(s->text[t.end]); t.end++)
     if (value < UINT32_MAX)
       value = value * 10 + (uint64_t)(s->text[t.end] - '0');
-  t.value = value < UINT32_MAX ? (uint32_t)value : UINT32_MAX;
+  t.value = (uint32_t)MIN_OF(value, UINT32_MAX);
   return t;
 }
 
@@ -75,7 +72,7 @@ static struct hoa_token string_at(const struct source *s, uint32_t from) {
 
 static struct hoa_token section_at(const struct source *s, uint32_t from) {
   static const char *const section[] = {"--BODY--", "--END--", "--ABORT--"};
-  for (size_t i = 0; i < sizeof section / sizeof section[0]; i++) {
+  for (size_t i = 0; i < COUNT_OF(section); i++) {
     const uint32_t length = (uint32_t)strlen(section[i]);
     if (s->length - from >= length && memcmp(s->text + from, section[i], length) == 0)
       return (struct hoa_token){.kind = HOA_T_SECTION, .begin = from, .end = from + length};
@@ -88,9 +85,10 @@ struct hoa_token hoa_token_at(const struct source *s, uint32_t from) {
   if (from >= s->length)
     return (struct hoa_token){.kind = HOA_T_END, .begin = s->length, .end = s->length};
   const char c = s->text[from];
-  if (begins_name(c) || (c == '@' && from + 1 < s->length && is_name_char(s->text[from + 1])))
+  if (ascii_is_name_start(c) ||
+      (c == '@' && from + 1 < s->length && is_name_char(s->text[from + 1])))
     return name_at(s, from);
-  if (isdigit((unsigned char)c))
+  if (ascii_is_digit(c))
     return number_at(s, from);
   if (c == '"')
     return string_at(s, from);

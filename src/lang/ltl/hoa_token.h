@@ -5,7 +5,7 @@
 #include "base/diag.h"
 
 enum hoa_token_kind {
-  HOA_T_END,     /* of the text */
+  HOA_T_END,     /* the end of the text */
   HOA_T_HEADER,  /* NAME: (begin..end excludes the colon) */
   HOA_T_NAME,    /* an identifier, including t and f */
   HOA_T_ALIAS,   /* @name */
@@ -19,7 +19,7 @@ enum hoa_token_kind {
 struct hoa_token {
   enum hoa_token_kind kind;
   uint32_t begin, end;
-  uint32_t value; /* of a number; saturates at UINT32_MAX */
+  uint32_t value; /* a number's value; saturates at UINT32_MAX */
 };
 
 /* The token at `from`, after white space and comments. */

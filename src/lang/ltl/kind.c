@@ -49,7 +49,7 @@ const char *kind_words(struct arena *arena, const struct kind *kind) {
               {kind->deterministic, "deterministic"},
               {kind->complete, "complete"}};
   const char *words = "";
-  for (size_t i = 0; i < sizeof part / sizeof part[0]; i++)
+  for (size_t i = 0; i < COUNT_OF(part); i++)
     if (part[i].is)
       words = arena_printf(arena, "%s%s%s", words, *words != '\0' ? ", " : "", part[i].word);
   return words;

@@ -6,7 +6,8 @@
  */
 #include "lang/ltl/lexer.h"
 
-#include <ctype.h>
+#include "base/ascii.h"
+
 #include <string.h>
 
 struct spelling {
@@ -59,10 +60,8 @@ static const struct spelling words[] = {
     {"eventually", LTL_T_UNARY, LTL_EVENTUALLY},
 };
 
-#define COUNT(array) (sizeof(array) / sizeof((array)[0]))
-
 static bool is_word_char(char c) {
-  return isalnum((unsigned char)c) || c == '_' || c == '$' || ((unsigned char)c & 0x80) != 0;
+  return ascii_is_name_part(c) || c == '$' || ((unsigned char)c & 0x80) != 0;
 }
 
 static bool matches_at(const struct source *s, uint32_t from, const char *text) {
@@ -78,7 +77,7 @@ static const struct spelling *spelling_at(const struct source *s, uint32_t from,
 }
 
 static const struct spelling *symbol_at(const struct source *s, uint32_t from) {
-  return (s->text[from] & 0x80) == 0 ? NULL : spelling_at(s, from, symbols, COUNT(symbols));
+  return (s->text[from] & 0x80) == 0 ? NULL : spelling_at(s, from, symbols, COUNT_OF(symbols));
 }
 
 /* Returns the offset after the comment that starts at `from`, or `from` if there is none. */
@@ -100,7 +99,7 @@ static uint32_t skip_comment(const struct source *s, uint32_t from) {
 static uint32_t skip_blank(const struct source *s, uint32_t from) {
   for (;;) {
     uint32_t to = from;
-    while (to < s->length && isspace((unsigned char)s->text[to]))
+    while (to < s->length && ascii_is_space(s->text[to]))
       to++;
     to = matches_at(s, to, no_break_space) ? to + (uint32_t)strlen(no_break_space)
                                            : skip_comment(s, to);
@@ -120,7 +119,7 @@ static struct ltl_token word_at(const struct source *s, uint32_t from) {
   while (t.end < s->length && is_word_char(s->text[t.end]) && symbol_at(s, t.end) == NULL &&
          !matches_at(s, t.end, no_break_space))
     t.end++;
-  for (size_t i = 0; i < COUNT(words); i++)
+  for (size_t i = 0; i < COUNT_OF(words); i++)
     if (ltl_token_is(s, t, words[i].text)) {
       t.kind = words[i].kind;
       t.op = words[i].op;
@@ -147,7 +146,7 @@ struct ltl_token ltl_token_at(const struct source *s, uint32_t from) {
     return word_at(s, from);
   if (s->text[from] == '"' || s->text[from] == '\'')
     return quoted_at(s, from);
-  sign = sign != NULL ? sign : spelling_at(s, from, punctuation, COUNT(punctuation));
+  sign = sign != NULL ? sign : spelling_at(s, from, punctuation, COUNT_OF(punctuation));
   if (sign != NULL)
     return (struct ltl_token){sign->kind, sign->op, from, from + (uint32_t)strlen(sign->text)};
   return (struct ltl_token){.kind = LTL_T_OTHER, .begin = from, .end = from + 1};

@@ -10,10 +10,10 @@
  * operators of expressions: !p negates an atom, but !x == 1 is one expression.
  */
 #include "lang/ltl/parse.h"
+#include "base/ascii.h"
 #include "lang/ltl/lexer.h"
 #include "lang/ltl/mistakes.h"
 
-#include <ctype.h>
 #include <string.h>
 
 struct parser {
@@ -43,10 +43,10 @@ static struct span span_of(const struct parser *p, uint32_t begin, uint32_t end)
 static bool has_members(const struct parser *p, uint32_t end) {
   const char *text = p->source->text;
   uint32_t begin = end;
-  while (begin > 0 && (isalnum((unsigned char)text[begin - 1]) || text[begin - 1] == '_'))
+  while (begin > 0 && ascii_is_name_part(text[begin - 1]))
     begin--;
   uint32_t before = begin;
-  while (before > 0 && isspace((unsigned char)text[before - 1]))
+  while (before > 0 && ascii_is_space(text[before - 1]))
     before--;
   return p->reader != NULL && p->reader->selects != NULL &&
          (before == 0 || text[before - 1] != '.') &&
@@ -86,8 +86,7 @@ static struct ltl_node *report_expected(struct parser *p, struct ltl_token t,
                what);
   else
     diag_error(p->diag, span_of(p, t.begin, t.end), "unexpected '%.*s': %s is expected here",
-               (int)(t.end - t.begin < 40 ? t.end - t.begin : 40), p->source->text + t.begin,
-               what);
+               (int)MIN_OF(t.end - t.begin, 40), p->source->text + t.begin, what);
   return NULL;
 }
 
@@ -151,7 +150,7 @@ static bool skip_group(struct parser *p, bool may_be_formula, struct ltl_token *
 
 static bool is_operator_word(const struct parser *p, struct ltl_token t) {
   static const char *const word[] = {"and", "or", "not", "imply", "xor", "mod"};
-  for (size_t i = 0; i < sizeof word / sizeof word[0]; i++)
+  for (size_t i = 0; i < COUNT_OF(word); i++)
     if (ltl_token_is(p->source, t, word[i]))
       return true;
   return false;
@@ -220,7 +219,7 @@ static struct ltl_node *parse_expression(struct parser *p, struct ltl_token last
   const struct ltl_token first = p->token;
   p->token = last;
   consume(p);
-  for (size_t i = 0; i < sizeof constant / sizeof constant[0]; i++)
+  for (size_t i = 0; i < COUNT_OF(constant); i++)
     if (first.begin == last.begin && ltl_token_is(p->source, first, constant[i]))
       return ltl_node_make(p->arena, i < 3 ? LTL_TRUE : LTL_FALSE, NULL, NULL,
                            span_of(p, first.begin, last.end));
@@ -341,7 +340,7 @@ static struct ltl_node *parse_group(struct parser *p) {
 }
 
 static bool is_name(const struct parser *p, struct ltl_token t) {
-  return t.kind == LTL_T_WORD && !isdigit((unsigned char)p->source->text[t.begin]);
+  return t.kind == LTL_T_WORD && !ascii_is_digit(p->source->text[t.begin]);
 }
 
 /* True if the balanced group at `t` is a conditional expression, (condition -> value : value).

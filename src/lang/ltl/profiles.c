@@ -29,7 +29,7 @@
 enum {
   MAX_WORK = 20000000,  /* operations on rows */
   MAX_WORDS = 1 << 18,  /* in one table */
-  CLOSURE_STATES = 400, /* before the closure is reduced */
+  CLOSURE_STATES = 400, /* bounds the closure before it is reduced */
   CLOSURE_LETTERS = 64
 };
 

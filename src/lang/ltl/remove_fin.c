@@ -14,9 +14,9 @@
 
 struct removal {
   struct arena *arena;
-  const struct buchi_edges *edges; /* of the input */
+  const struct buchi_edges *edges; /* the input's edges */
   uint32_t n_input_states;         /* states of the input */
-  uint32_t n_states, n_marks;      /* of the result */
+  uint32_t n_states, n_marks;      /* the size of the result */
   struct buchi_edges out;
 };
 
@@ -74,8 +74,7 @@ static void add_copy(struct removal *r, const struct acceptance_part *part) {
 static uint32_t count_marks(const struct acceptance_parts *parts) {
   uint32_t most = parts->n == 1 && parts->at[0].fin == 0 ? 0 : 1;
   for (uint32_t i = 0; i < parts->n; i++)
-    if (parts->at[i].n > most)
-      most = parts->at[i].n;
+    most = MAX_OF(most, parts->at[i].n);
   return most;
 }
 

@@ -9,7 +9,7 @@ struct evaluation {
   bool is_temporal;
   bool value;      /* meaningless if it is temporal */
   uint64_t read;   /* the atoms that are read in this letter */
-  uint64_t always; /* those that are read in every letter */
+  uint64_t always; /* the atoms that are read in every letter */
 };
 
 static struct evaluation evaluate(const struct ltl_node *f, uint64_t letter) {

@@ -43,7 +43,7 @@
 enum dfs_colour {
   COLOUR_CYAN, /* on the path; 0, so that a newly stored state is cyan */
   COLOUR_BLUE, /* the first search has backtracked from it */
-  COLOUR_RED   /* the same, and excluded from further nested searches */
+  COLOUR_RED   /* blue, and excluded from further nested searches */
 };
 
 #define COLOURING_BITS 2u

@@ -193,7 +193,7 @@ uint64_t round_robin_probe(struct fair *fair, struct region *r, uint64_t seed, u
                     .spare = rows + 3 * stride};
   p.now.length = s->store_kind->get(r->worker->store, r->ref(r->context, 0), rows);
   const uint64_t length = follow(&p, *events, path);
-  *events -= p.fired < *events ? p.fired : *events;
+  *events -= MIN_OF(p.fired, *events);
   budget_free(s->budget, BUDGET_OTHER, rows, 4 * stride);
   return length;
 }

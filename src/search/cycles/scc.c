@@ -42,7 +42,7 @@
 
 enum {
   PROBE_SHARE = 16,  /* at each doubling, probes may fire 1/16 of the events so far */
-  PROBE_EVENTS = 256 /* of the shortest run */
+  PROBE_EVENTS = 256 /* the length of the shortest probe */
 };
 
 /* A root's component has no cycle yet, has one, or has also been surveyed for fairness. Stored
@@ -50,7 +50,7 @@ enum {
 enum root_stage { ROOT_TRIVIAL, ROOT_CYCLIC, ROOT_SURVEYED };
 
 struct root {
-  uint64_t number; /* of the state */
+  uint64_t number; /* the state's number */
   uint64_t goals;  /* inside the component: its marks, and all goals once it is surveyed */
   uint64_t enter;  /* goals of the entering event; movers only if its source is surveyed */
   uint8_t stage;   /* enum root_stage */
@@ -247,10 +247,10 @@ static void probe(struct scc *d) {
     for (uint64_t i = 0; i < d->n_roots && left > 0 && !is_over(d); i++)
       if (has_cycle_with(&d->root[i], d->marks)) {
         const uint64_t most = (uint64_t)PROBE_EVENTS << __builtin_ctzll(++k);
-        left -= probe_root(d, &d->root[i], k, most < left ? most : left);
+        left -= probe_root(d, &d->root[i], k, MIN_OF(most, left));
       }
     const uint64_t passing = d->n_roots / PROBE_SHARE; /* the cost of this loop */
-    left -= passing < left ? passing : left;
+    left -= MIN_OF(passing, left);
   } while (k > 0 && left > 0 && !is_over(d));
 }
 

@@ -61,7 +61,7 @@ static bool push(struct analysis *a, struct numbers *list, uint64_t number) {
 static void visit_seen(struct analysis *a, uint32_t rank) {
   struct frame *top = &a->frame[a->depth - 1];
   top->leaves |= rank == DONE;
-  top->low = rank < top->low ? rank : top->low;
+  top->low = MIN_OF(rank, top->low);
 }
 
 static bool note_target(void *context, uint64_t from, uint64_t to, const uint8_t *row,
@@ -105,7 +105,7 @@ static const uint8_t *state_of(struct analysis *a, uint64_t state) {
 static void check_component(struct analysis *a, uint64_t from) {
   uint32_t first = DONE;
   for (uint64_t i = from; i < a->live.n && !a->worker->search->stop; i++) {
-    first = a->live.at[i] < first ? a->live.at[i] : first;
+    first = MIN_OF(a->live.at[i], first);
     a->checks->add(a->checks->context, state_of(a, a->live.at[i]));
   }
   const uint32_t flaw =

@@ -35,12 +35,6 @@ struct form {
   bool is_packed, is_fixed, has_node, may_ask, is_encoded;
 };
 
-static inline uint64_t load(const uint8_t *at) {
-  uint64_t word;
-  memcpy(&word, at, sizeof word);
-  return word;
-}
-
 /* Always writes eight bytes, but advances by `bytes`, so that what follows overwrites the
  * rest. */
 static inline uint8_t *put(uint8_t *at, uint64_t word, size_t bytes) {
@@ -75,7 +69,7 @@ uint64_t wire_key(const struct team *t, const uint8_t *row) {
   uint64_t key = 0;
   for (uint32_t i = 0; i < words; i++)
     if (t->mask[i] != 0)
-      key = hash_finish(key + 1 + (load(row + 8 * (size_t)i) & t->mask[i]));
+      key = hash_finish(key + 1 + (bits_load(row + 8 * (size_t)i) & t->mask[i]));
   return key;
 }
 
@@ -237,7 +231,7 @@ WIRE_INLINE uint32_t read_state(const struct partition *p, const uint8_t **at, u
     *at += stride;
     return p->search.shape->max_bytes;
   }
-  const uint32_t length = (uint32_t)load(*at);
+  const uint32_t length = (uint32_t)bits_load(*at);
   const size_t bytes = (length + 7u) & ~7u;
   copy(row, *at + 4, bytes);
   memset(row + bytes, 0, stride - bytes);
@@ -257,20 +251,20 @@ WIRE_INLINE void receive_as(struct partition *p, struct inbox *in, struct form f
   const uint64_t newest = in->newest;
   uint32_t i = rows->batch.n;
   for (uint8_t *row = rows_at(rows, i); i < max && at < end; i++, row += stride) {
-    const uint64_t raw = load(at), tag = load(at + 8);
+    const uint64_t raw = bits_load(at), tag = bits_load(at + 8);
     prefetch_read(at + AHEAD);
     at += 16;
     uint32_t node = 0, ticket = 0;
     if (form.has_node) {
-      node = (uint32_t)load(at);
+      node = (uint32_t)bits_load(at);
       rows->parent[i] = in->from == p->me ? node : STORE_NONE;
       at += 4;
     }
     if (form.may_ask) {
-      ticket = (uint32_t)load(at);
+      ticket = (uint32_t)bits_load(at);
       at += 4 * (tag >> 32 & WIRE_ASKS);
     }
-    const uint32_t encoded = form.is_encoded ? (uint16_t)load(at) : 0;
+    const uint32_t encoded = form.is_encoded ? (uint16_t)bits_load(at) : 0;
     at += form.is_encoded ? 2 : 0;
     if (encoded > 0)
       rows->encoded[i] = (struct codec_state){at, encoded};
@@ -339,10 +333,12 @@ void wire_receive(struct partition *p,
     if (box->used == 0)
       continue;
     struct inbox *in = &p->in[n];
-    *in = (struct inbox){box->data + WIRE_HEAD, box->data + box->used, load(box->data), from,
-                         (load(box->data + 8) & IS_ENCODED) != 0};
-    for (uint64_t notes = load(box->data + 8) & ~IS_ENCODED; notes > 0; notes--, in->at += 8)
-      noted(p, (enum wire_note)(load(in->at) % WIRE_NOTES), load(in->at) / WIRE_NOTES);
+    *in = (struct inbox){box->data + WIRE_HEAD, box->data + box->used, bits_load(box->data),
+                         from, (bits_load(box->data + 8) & IS_ENCODED) != 0};
+    for (uint64_t notes = bits_load(box->data + 8) & ~IS_ENCODED; notes > 0;
+         notes--, in->at += 8)
+      noted(p, (enum wire_note)(bits_load(in->at) % WIRE_NOTES),
+            bits_load(in->at) / WIRE_NOTES);
     const uint8_t *early =
         in->at + (transport->ranks == NULL ? 0 : (in->end - in->at) / EARLY_PART);
     while (in->at < early && !p->search.stop)

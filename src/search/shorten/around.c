@@ -15,7 +15,7 @@
 
 enum {
   RESERVE_PER_STATE = 120, /* bytes per known state that are left free for nearest.c */
-  FAIR_FACTOR = 3, /* of the cost, since the movers of an event are found by firing it again */
+  FAIR_FACTOR = 3, /* multiplies the cost: an event's movers are found by firing it again */
   MAX_ARCS = 8000000
 };
 

@@ -48,7 +48,7 @@ struct around {
   uint32_t level;            /* distance of the next state to expand from the added ones */
   struct search_stats stats; /* only `inner` is counted */
   uint64_t ticks;            /* within the model's calls */
-  uint64_t max_cost;         /* after which no state is expanded */
+  uint64_t max_cost;         /* no state is expanded beyond this cost */
   bool stopped; /* out of memory, a call of the model took too long, or the user interrupted */
 };
 
@@ -82,7 +82,7 @@ static inline uint32_t around_to(const struct around *a, uint64_t arc) {
 
 /* The index of a state's first arc. An unexpanded state has an empty list. */
 static inline uint64_t around_first(const struct around *a, uint64_t state) {
-  return a->first[state < a->fired ? state : a->fired];
+  return a->first[MIN_OF(state, a->fired)];
 }
 
 #endif

@@ -49,7 +49,7 @@ struct nearest {
   uint64_t *part;    /* [state]: its component, from 0 */
   uint64_t *met;     /* [component]: the goals of the events inside; bit 0 is the first mark */
   struct step *step; /* [vertex] */
-  uint32_t *queue;   /* of vertices */
+  uint32_t *queue;   /* vertices */
   uint32_t *on_path; /* [state]: the stamp of the last search with the state on its path */
   uint32_t stamp;
   uint64_t effort; /* arc visits that remain */

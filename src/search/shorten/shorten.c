@@ -29,8 +29,8 @@ enum {
   /* Shortening may have this part of the searches' cost. An event takes it about twice as long,
    * since it keeps and searches the graph. */
   COST_PART = 10,
-  MIN_COST = 20000000,      /* which a user does not notice, */
-  NOTICED_COST = 100000000, /* and which one does */
+  MIN_COST = 20000000,      /* a cost that a user does not notice */
+  NOTICED_COST = 100000000, /* a cost that a user notices */
   /* A long trail is useless as it is. It may have this much for each event, up to a limit. */
   EVENT_COST = 3000000,
   MAX_EVENTS = 40,
@@ -38,13 +38,13 @@ enum {
    * this many times the cost of the searches. */
   LASSO_EVENT_COST = 400000,
   LASSO_FACTOR = 2,
-  MIN_LASSO_LIMIT = 500000000, /* that limit, after a short search */
+  MIN_LASSO_LIMIT = 500000000, /* the least limit for a lasso, after a short search */
   FIRST_SEARCH = 500,          /* states expanded before the first search for a lasso, */
-  GROWTH = 8,                  /* and the factor from one search to the next */
-  ROUND_PART = 4,              /* of the cost that is left, for a round */
-  GAIN_PART = 10,              /* of the trail, which a round must remove to earn another */
-  REPLAY_FACTOR = 2,  /* of the cost of an event that is replayed and looked up on its own */
-  POLL_EVENTS = 4096, /* of a replay, between two looks at the clock */
+  GROWTH = 8,                  /* the factor from one search for a lasso to the next */
+  ROUND_PART = 4,              /* a round gets this part of the cost that is left */
+  GAIN_PART = 10,              /* a round must remove this part of the trail to earn another */
+  REPLAY_FACTOR = 2,  /* multiplies the cost of an event that is replayed and looked up alone */
+  POLL_EVENTS = 4096, /* events of a replay between two looks at the clock */
   MAX_ENDS = 4096     /* error states that are compared */
 };
 
@@ -70,9 +70,8 @@ static bool open_around(struct shorten *d, uint64_t max_cost) {
 }
 
 uint64_t search_shortening_cost(uint64_t searched, uint32_t n_events) {
-  const uint64_t needed =
-      MIN_COST + (uint64_t)EVENT_COST * (n_events < MAX_EVENTS ? n_events : MAX_EVENTS);
-  return searched / COST_PART > needed ? searched / COST_PART : needed;
+  const uint64_t needed = MIN_COST + (uint64_t)EVENT_COST * MIN_OF(n_events, MAX_EVENTS);
+  return MAX_OF(searched / COST_PART, needed);
 }
 
 /* The cost of the exploration from the initial state. Only a lasso that is too long to read
@@ -81,15 +80,15 @@ static uint64_t lasso_cost(const struct shorten *d) {
   const uint64_t usual = search_shortening_cost(d->searched, d->trail->n_events) / 2;
   const uint64_t earned = (uint64_t)LASSO_EVENT_COST * d->trail->n_events;
   const uint64_t share = LASSO_FACTOR * d->searched;
-  const uint64_t limit = share > MIN_LASSO_LIMIT ? share : MIN_LASSO_LIMIT;
-  return earned <= usual ? usual : earned < limit ? earned : limit;
+  const uint64_t limit = MAX_OF(share, MIN_LASSO_LIMIT);
+  return earned <= usual ? usual : MIN_OF(earned, limit);
 }
 
 /* What is left also shrinks with the trail. */
 static void spend(struct shorten *d, uint64_t cost) {
   const uint64_t most = search_shortening_cost(d->searched, d->trail->n_events);
-  d->cost_left -= cost < d->cost_left ? cost : d->cost_left;
-  d->cost_left = d->cost_left < most ? d->cost_left : most;
+  d->cost_left -= MIN_OF(cost, d->cost_left);
+  d->cost_left = MIN_OF(d->cost_left, most);
 }
 
 static uint64_t event_cost(const struct shorten *d) {
@@ -201,13 +200,13 @@ static bool explore_and_improve(struct shorten *d, enum roots roots, const uint6
         improve_stem(d);
       is_done = around_is_done(a, d->trail->n_events);
       const uint64_t worth = lasso_cost(d);
-      a->max_cost = worth < a->max_cost ? worth : a->max_cost;
+      a->max_cost = MIN_OF(worth, a->max_cost);
     }
   if (a->fair != NULL)
     fair_close(a->fair);
   const uint64_t for_rounds = roots == INITIAL_STATE ? d->cost_left / 2 : 0;
   close_around(d);
-  d->cost_left = d->cost_left > for_rounds ? d->cost_left : for_rounds;
+  d->cost_left = MAX_OF(d->cost_left, for_rounds);
   spend(d, 0);
   return is_done;
 }

@@ -22,9 +22,9 @@ struct slice {
   struct worker *worker;
   struct search_trail *trail;
   uint32_t first;             /* the states before the events from this one on are kept */
-  uint8_t *rows;              /* these states */
-  uint32_t *length;           /* and their lengths */
-  const uint8_t *cycle_start; /* among them */
+  uint8_t *rows;              /* the kept states */
+  uint32_t *length;           /* by kept state */
+  const uint8_t *cycle_start; /* the kept state at which the cycle starts */
   size_t stride;
   struct ts_event *rest; /* the events that a trial has fired */
   uint64_t left;         /* events that may still be fired */
@@ -105,7 +105,7 @@ static void remove_blocks(struct slice *d, uint32_t size) {
   struct search_trail *trail = d->trail;
   if (end_of_stem(trail) <= d->first || !keep_states(d))
     return;
-  d->left -= d->left < trail->n_events ? d->left : trail->n_events;
+  d->left -= MIN_OF(d->left, trail->n_events);
   d->cycle_start = d->rows + (end_of_stem(trail) - d->first) * d->stride;
   for (uint32_t to = end_of_stem(trail), from; to > d->first && d->left > 0; to = from) {
     from = to - d->first > size ? to - size : d->first;
@@ -122,8 +122,7 @@ uint64_t search_slice_trail(struct search *s, struct ts_event *scratch, uint64_t
                     .stride = s->worker->walk.stride,
                     .rest = scratch,
                     .left = max_fired};
-  const size_t n =
-      d.trail->n_events < MAX_BYTES / d.stride ? d.trail->n_events : MAX_BYTES / d.stride;
+  const size_t n = MIN_OF(d.trail->n_events, MAX_BYTES / d.stride);
   if (n < 2)
     return 0;
   d.first = d.trail->n_events - (uint32_t)n;

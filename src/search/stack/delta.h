@@ -10,6 +10,8 @@
 #ifndef CAIRN_SEARCH_STACK_DELTA_H
 #define CAIRN_SEARCH_STACK_DELTA_H
 
+#include "base/bits.h"
+
 #include <stdint.h>
 #include <string.h>
 
@@ -21,12 +23,6 @@ enum {
 /* The size of each word's header, for rows of this many words. */
 static inline uint32_t delta_header_bytes(uint32_t words) {
   return words <= 4 ? 1 : words <= 1024 ? 2 : 3;
-}
-
-static inline uint64_t delta_load(const uint8_t *at) {
-  uint64_t word;
-  memcpy(&word, at, sizeof word);
-  return word;
 }
 
 /* Writes the nonzero change of word i and returns the end of the output. */
@@ -47,10 +43,10 @@ static inline uint8_t *delta_four(const uint8_t *a, const uint8_t *b, uint32_t i
                                   uint32_t header_bytes, uint8_t *out) {
   uint32_t marks = 0;
   for (uint32_t k = 0; k < 4; k++)
-    marks |= (uint32_t)(delta_load(a + 8 * k) != delta_load(b + 8 * k)) << k;
+    marks |= (uint32_t)(bits_load(a + 8 * k) != bits_load(b + 8 * k)) << k;
   for (; marks != 0; marks &= marks - 1) {
     uint32_t k = (uint32_t)__builtin_ctz(marks);
-    out = delta_word(delta_load(a + 8 * k) ^ delta_load(b + 8 * k), i + k, header_bytes, out);
+    out = delta_word(bits_load(a + 8 * k) ^ bits_load(b + 8 * k), i + k, header_bytes, out);
   }
   return out;
 }
@@ -65,7 +61,7 @@ static inline uint8_t *delta_write(const uint8_t *a, const uint8_t *b, uint32_t 
     if (memcmp(a, b, 32) != 0)
       out = delta_four(a, b, i, header_bytes, out);
   for (; i < words; i++, a += 8, b += 8) {
-    uint64_t change = delta_load(a) ^ delta_load(b);
+    uint64_t change = bits_load(a) ^ bits_load(b);
     if (change != 0)
       out = delta_word(change, i, header_bytes, out);
   }
@@ -82,9 +78,9 @@ static inline void delta_apply(uint8_t *row, uint32_t words, const uint8_t *at,
     memcpy(&header, at, sizeof header);
     header &= mask;
     uint32_t bytes = (header >> 3 & 7) + 1, first = header & 7;
-    uint64_t change = delta_load(at + header_bytes) & UINT64_MAX >> (64 - 8 * bytes);
+    uint64_t change = bits_load(at + header_bytes) & UINT64_MAX >> (64 - 8 * bytes);
     uint8_t *word = row + (size_t)8 * (header >> 6);
-    change = delta_load(word) ^ change << (8 * first);
+    change = bits_load(word) ^ change << (8 * first);
     memcpy(word, &change, sizeof change);
     at += header_bytes + bytes;
   }

@@ -224,7 +224,7 @@ void stack_take(struct stack *s, struct rows *rows) {
       at = read_changed(at, &edge->changed);
     memcpy(row, s->anchor, (size_t)8 * s->words);
     edge->length = s->anchor_length ^ read_state(s, at, top.at + top.bytes, top.kind, row);
-    rows->raw[n] = delta_load(top.at);
+    rows->raw[n] = bits_load(top.at);
     rows->hash[n] = hash_finish(rows->raw[n]);
     n++;
     pile_pop(&s->pile, top);
@@ -251,7 +251,7 @@ uint32_t stack_upcoming_hashes(const struct stack *s, uint64_t *hash, uint32_t m
     at = pile_under(&s->pile, at, &segment);
   for (; at.at != NULL && (at.kind & KINDS) == WAITING && n < most;
        at = pile_under(&s->pile, at, &segment))
-    hash[n++] = hash_finish(delta_load(at.at));
+    hash[n++] = hash_finish(bits_load(at.at));
   return n;
 }
 

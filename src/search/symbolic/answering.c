@@ -61,7 +61,7 @@ struct late {
   struct space *space;
   const struct symbolic_question *question;
   struct symbolic_answer answer;          /* with its arrays in the graph's arena */
-  const struct product_progress *product; /* of a claim; or NULL */
+  const struct product_progress *product; /* for a claim; else NULL */
 };
 
 static void check_claim(struct late *l) {

@@ -145,18 +145,12 @@ CUT_INLINE void flip(const struct cut *c, uint64_t *before, uint32_t w, uint64_t
   }
 }
 
-static inline uint64_t load(const uint8_t *at) {
-  uint64_t word;
-  memcpy(&word, at, sizeof word);
-  return word;
-}
-
 /* Handles words [from, words) without vector instructions. */
 CUT_INLINE void cut_words(const struct cut *c, uint64_t *before, const uint8_t *row,
                           const uint8_t *last, uint32_t from, uint32_t i, uint64_t *key,
                           uint64_t *differs, deposit_fn *bits) {
   for (uint32_t w = from; w < c->words; w++) {
-    uint64_t difference = load(row + 8 * w) ^ load(last + 8 * w);
+    uint64_t difference = bits_load(row + 8 * w) ^ bits_load(last + 8 * w);
     if (difference != 0)
       flip(c, before, w, difference, i, key, differs, bits);
   }
@@ -182,7 +176,7 @@ CUT_NATIVE static inline void cut_native(const struct cut *c, uint64_t *before,
     __m256d same = _mm256_castsi256_pd(_mm256_cmpeq_epi64(a, b));
     for (uint32_t on = ~(uint32_t)_mm256_movemask_pd(same) & 15; on; on &= on - 1) {
       uint32_t at = w + (uint32_t)__builtin_ctz(on);
-      flip(c, before, at, load(row + 8 * at) ^ load(last + 8 * at), i, key, differs,
+      flip(c, before, at, bits_load(row + 8 * at) ^ bits_load(last + 8 * at), i, key, differs,
            cut_bits_native);
     }
   }
@@ -239,7 +233,8 @@ CUT_NATIVE static void gather_two(const struct cut_piece *piece, const uint8_t *
   uint64_t a_mask = piece[0].mask, b_mask = piece[1].mask;
   uint32_t a_shift = piece[0].shift, b_shift = piece[1].shift;
   for (uint32_t i = 0; i < n; i++, a += stride, b += stride)
-    key[i] |= _pext_u64(load(a), a_mask) << a_shift | _pext_u64(load(b), b_mask) << b_shift;
+    key[i] |= _pext_u64(bits_load(a), a_mask) << a_shift | _pext_u64(bits_load(b), b_mask)
+                                                               << b_shift;
 }
 
 /* Initialises the column of a leaf from its first one or two pieces. */
@@ -251,7 +246,8 @@ CUT_NATIVE static void gather_first(const struct cut_piece *piece, uint32_t piec
   uint64_t a_mask = two[0].mask, b_mask = two[1].mask;
   uint32_t a_shift = two[0].shift, b_shift = two[1].shift;
   for (uint32_t i = 0; i < n; i++, a += stride, b += stride)
-    key[i] = _pext_u64(load(a), a_mask) << a_shift | _pext_u64(load(b), b_mask) << b_shift;
+    key[i] = _pext_u64(bits_load(a), a_mask) << a_shift | _pext_u64(bits_load(b), b_mask)
+                                                              << b_shift;
 }
 
 /* A bit for each of n keys that differs from its predecessor. */

@@ -23,9 +23,7 @@ extern const struct key key_empty; /* the least of all */
 
 /* Eight bytes as a number that has their order. */
 static inline uint64_t key_word(const uint8_t *at) {
-  uint64_t word;
-  memcpy(&word, at, sizeof word);
-  return __builtin_bswap64(word);
+  return __builtin_bswap64(bits_load(at));
 }
 
 /* The number of leading bytes that two keys of one size share. */

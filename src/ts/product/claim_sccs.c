@@ -17,7 +17,7 @@ static uint64_t edge_target(const void *context, uint64_t edge) {
 
 /* The marks on the edges within one SCC. */
 struct scc_marks {
-  uint64_t any, all; /* their union and their intersection */
+  uint64_t any, all; /* the union and the intersection of the marks */
 };
 
 /* `marks` has all marks. */

@@ -45,7 +45,7 @@ static const bool *written_slots(struct arena *arena, const struct ts_shape *s,
 
 static uint64_t component_bit(const struct ts_shape *s, uint32_t slot) {
   const uint32_t component = s->variable[s->slot[slot].variable].component;
-  return UINT64_C(1) << (component < 63 ? component : 63);
+  return UINT64_C(1) << MIN_OF(component, 63);
 }
 
 const struct product_vars *product_vars(struct arena *arena, const struct ts_shape *s,

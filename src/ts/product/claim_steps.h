@@ -17,9 +17,9 @@
 /* Where the variables of a claim lie in the system's state vector. */
 struct product_vars {
   uint32_t n_parts, bytes;
-  const struct ts_range *part; /* as ranges of bytes */
-  const struct ts_range *slot; /* as ranges of slots, ascending */
-  uint64_t changed; /* their components, in the format of the system's ts_edge.changed */
+  const struct ts_range *part; /* the variables as ranges of bytes */
+  const struct ts_range *slot; /* the variables as ranges of slots, ascending */
+  uint64_t changed; /* the variables' components, as in the system's ts_edge.changed */
 };
 
 /* Finds the variables that the claim's changes write, and allocates the result in the arena.

@@ -47,7 +47,7 @@ static const struct {
              {TS_RV_SEND, TS_RV_RECEIVE | TS_WRITE},
              {TS_RV_RECEIVE, TS_RV_SEND | TS_WRITE}};
 
-enum { PAIRS = sizeof pairs / sizeof *pairs };
+enum { PAIRS = COUNT_OF(pairs) };
 
 /* ---- cutting loops ---- */
 
@@ -88,7 +88,7 @@ struct loop_cuts {
   uint32_t *first_arc, *component;    /* by location - base */
   uint16_t *resets;                   /* by component */
   uint32_t *seen, *order, *next;      /* by location; `order` is the depth-first postorder */
-  uint32_t *stack, stamp, n_finished; /* of the walks */
+  uint32_t *stack, stamp, n_finished; /* the state of the walks */
 };
 
 /* `step` is a writable copy of the control's steps. The result is in the arena. */

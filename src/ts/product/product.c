@@ -18,9 +18,9 @@
 /* One call of successors(). */
 struct expansion {
   const struct product *p;
-  const struct ts_code *code; /* of the system */
-  const uint8_t *state;       /* of the product */
-  uint32_t length;            /* of the system's state */
+  const struct ts_code *code; /* the system's code */
+  const uint8_t *state;       /* a state of the product */
+  uint32_t length;            /* the length of the system's state */
   struct ts_batch *out;
   uint32_t state_of_claim;
   const struct claim_edge

@@ -112,15 +112,14 @@ uint32_t product_max_edges(const struct claim *a) {
   if (a->first_transient > 0)
     return PRODUCT_PATHS;
   for (uint32_t s = 0; s < a->n_states; s++)
-    if (a->first[s + 1] - a->first[s] > max)
-      max = a->first[s + 1] - a->first[s];
+    max = MAX_OF(max, a->first[s + 1] - a->first[s]);
   return max;
 }
 
 /* Mixes the automaton into the model's hash, so that products with different claims differ. */
 static uint64_t hash_of(uint64_t hash, const struct claim *a) {
   const uint32_t head[] = {a->n_states, a->initial, a->n_marks, a->n_atoms};
-  for (size_t i = 0; i < sizeof head / sizeof head[0]; i++) {
+  for (size_t i = 0; i < COUNT_OF(head); i++) {
     hash ^= head[i];
     hash = bits_next_random(&hash);
   }

@@ -65,9 +65,7 @@ bool embedded_next_word(struct embedded_word *w) {
       }
       w->opened = 0;
     } else {
-      const char *end = at;
-      while (ascii_is_name_part(*end))
-        end++;
+      const char *end = at + ascii_word_length(at);
       w->at = at;
       w->length = (size_t)(end - at);
       w->next = end + strspn(end, " \t\r\n");

@@ -124,9 +124,7 @@ static void mark_used(struct promela_preprocessor *pp, const char *name, uint32_
 
 static void mark_later_uses(struct promela_preprocessor *pp) {
   for (const char *at = pp->options.later; at != NULL && *at != '\0';) {
-    uint32_t length = 0;
-    while (ascii_is_name_part(at[length]))
-      length++;
+    const uint32_t length = (uint32_t)ascii_word_length(at);
     mark_used(pp, at, length, 0);
     at += length > 0 ? length : 1;
   }
