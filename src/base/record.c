@@ -49,7 +49,7 @@ static void put_fields(const struct record *record, const uint8_t *object, struc
 static void skip(struct sink *sink, uint32_t bytes) {
   uint8_t ignored[256];
   while (bytes > 0 && sink_is_ok(sink)) {
-    const uint32_t some = MIN_OF(bytes, sizeof ignored);
+    const uint32_t some = (uint32_t)MIN_OF(bytes, sizeof ignored);
     sink_take(sink, ignored, some);
     bytes -= some;
   }

@@ -78,7 +78,7 @@ static inline void set(struct store *s, uint64_t hash) {
   struct bits_table *t = &s->table;
   uint64_t bits[BITS_LINE_WORDS], *line = line_of(t, hash);
   uint32_t before = bits_ones(line);
-  bits_count(t, chance(s));
+  bits_table_count(t, chance(s));
   pattern(t->k, hash, bits);
   for (uint32_t i = 0; i < BITS_LINE_WORDS; i++)
     line[i] |= bits[i];
@@ -143,12 +143,12 @@ static void bitline_usage(const struct store *s, struct store_usage *usage) {
 
 static void bitline_save(const struct store *s, struct sink *sink) {
   sink_put(sink, &s->sum, sizeof s->sum);
-  bits_save(&s->table, sink);
+  bits_table_save(&s->table, sink);
 }
 
 static bool bitline_load(struct store *s, struct sink *sink) {
   sink_take(sink, &s->sum, sizeof s->sum);
-  if (!bits_load(&s->table, sink))
+  if (!bits_table_load(&s->table, sink))
     return false;
   fill_powers(s);
   return true;

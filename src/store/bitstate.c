@@ -43,7 +43,7 @@ static inline bool is_set(const struct bits_table *t, uint64_t hash) {
 /* Sets the bits of a new state, and updates the estimate of omitted states. */
 static inline void set(struct bits_table *t, uint64_t hash) {
   uint64_t g = hash, step = bits_mixed(hash, 0) | 1;
-  bits_count(t, chance(t));
+  bits_table_count(t, chance(t));
   for (uint32_t i = 0; i < t->k; i++, g += step) {
     uint64_t bit = bits_scale(g, t->bits), *word = &t->word[bit / 64];
     t->ones += ~*word >> bit % 64 & 1;
@@ -100,11 +100,11 @@ static void bitstate_usage(const struct store *s, struct store_usage *usage) {
 }
 
 static void bitstate_save(const struct store *s, struct sink *sink) {
-  bits_save(&s->table, sink);
+  bits_table_save(&s->table, sink);
 }
 
 static bool bitstate_load(struct store *s, struct sink *sink) {
-  return bits_load(&s->table, sink);
+  return bits_table_load(&s->table, sink);
 }
 
 const struct store_kind store_bitstate = {

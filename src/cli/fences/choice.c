@@ -41,7 +41,7 @@ static uint8_t threshold_of(const struct fence_search *s, const struct fence_tri
       best = t->rating[i];
   if (best < REORDERING_OVERTAKES)
     return 0;
-  return MIN_OF(best, REORDERING_MISSED);
+  return (uint8_t)MIN_OF(best, REORDERING_MISSED);
 }
 
 static bool is_remedy(const struct fence_search *s, const struct fence_trial *t,

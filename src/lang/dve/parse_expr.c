@@ -202,7 +202,7 @@ static struct dve_expr *join_chain(struct dve_parser *p, enum ir_expr_kind op,
     *ARENA_PUSH(p->arena, &e->items) = left;
   }
   *ARENA_PUSH(p->arena, &e->items) = right;
-  e->item_height = MAX_OF(e->item_height, right->height);
+  e->item_height = (uint16_t)MAX_OF(e->item_height, right->height);
   /* A chain is lowered to a balanced tree, which adds the logarithm of its length. */
   e->height = e->item_height;
   for (uint32_t n = e->items.n - 1; n > 0; n >>= 1)

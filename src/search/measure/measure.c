@@ -3,14 +3,14 @@
 
 #include "base/bits.h"
 
-static uint8_t bits_for(uint64_t most) {
+static uint8_t width_of(uint64_t most) {
   return (uint8_t)(most == 0 ? 0 : 64 - __builtin_clzll(most));
 }
 
 /* Appends a part with the values [part.least, most]. False if the key would exceed 64 bits or
  * there are too many parts. */
 static bool add(struct measure *m, struct measure_part part, int64_t most) {
-  part.bits = bits_for((uint64_t)most - (uint64_t)part.least);
+  part.bits = width_of((uint64_t)most - (uint64_t)part.least);
   if (part.bits + m->bits > 64 || m->n == MEASURE_PARTS)
     return false;
   m->bits += part.bits;

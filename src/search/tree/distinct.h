@@ -17,7 +17,7 @@ static inline void distinct_note(uint8_t *registers, uint64_t hash) {
   hash *= UINT64_C(0x9E3779B97F4A7C15); /* decorrelate from the high bits that the store uses */
   uint8_t rank = (uint8_t)(__builtin_clzll((hash << 14) | 1u << 13) + 1);
   uint8_t *at = &registers[hash >> 50];
-  *at = MAX_OF(rank, *at);
+  *at = (uint8_t)MAX_OF(rank, *at);
 }
 
 uint64_t distinct_count(const uint8_t *registers);

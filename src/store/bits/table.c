@@ -129,7 +129,7 @@ const char *bits_check(struct store_work *work) {
   return NULL;
 }
 
-void bits_save(const struct bits_table *t, struct sink *sink) {
+void bits_table_save(const struct bits_table *t, struct sink *sink) {
   sink_section(sink, "bits");
   sink_put_number(sink, t->lines);
   sink_put_number(sink, t->allocated);
@@ -142,7 +142,7 @@ void bits_save(const struct bits_table *t, struct sink *sink) {
   sink_put(sink, t->word, t->bytes);
 }
 
-bool bits_load(struct bits_table *t, struct sink *sink) {
+bool bits_table_load(struct bits_table *t, struct sink *sink) {
   assert(t->states == 0);
   sink_section(sink, "bits");
   uint64_t lines = sink_take_count(sink, UINT64_C(1) << 48);

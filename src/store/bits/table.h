@@ -51,8 +51,8 @@ bool bits_reserve(struct bits_table *, uint64_t lines);
 void bits_usage(const struct bits_table *, double chance, struct store_usage *);
 
 /* Loading gives the table its saved size. */
-void bits_save(const struct bits_table *, struct sink *);
-bool bits_load(struct bits_table *, struct sink *);
+void bits_table_save(const struct bits_table *, struct sink *);
+bool bits_table_load(struct bits_table *, struct sink *);
 
 /* How many bits of a line are set. */
 static inline uint32_t bits_ones(const uint64_t *line) {
@@ -91,7 +91,7 @@ static inline double bits_chance(const struct bits_table *t, double bits) {
 }
 
 /* Counts a state about to be stored, and its share of omissions; `bits` as above. */
-static inline void bits_count(struct bits_table *t, double bits) {
+static inline void bits_table_count(struct bits_table *t, double bits) {
   double p = bits_chance(t, bits);
   if (p < 1)
     t->omissions += p / (1 - p);

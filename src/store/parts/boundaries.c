@@ -29,7 +29,7 @@ static void count_bits(const struct ts_shape *shape, uint8_t *width) {
     for (uint32_t k = 0; k < (slot->bits + 7u) / 8; k++) {
       uint8_t bits = (uint8_t)MIN_OF(slot->bits - 8 * k, 8);
       uint8_t *at = &width[slot->offset + k];
-      *at = MAX_OF(bits, *at); /* slots may overlap */
+      *at = (uint8_t)MAX_OF(bits, *at); /* slots may overlap */
     }
   }
 }

@@ -10,7 +10,7 @@
 static void find_extents(const struct ts_shape *shape, uint8_t *extent, uint32_t *mask) {
   for (uint32_t i = 0; i < shape->n_slots; i++) {
     const struct ts_slot *slot = &shape->slot[i];
-    extent[slot->offset] = MAX_OF(extent[slot->offset], slot->bytes);
+    extent[slot->offset] = (uint8_t)MAX_OF(extent[slot->offset], slot->bytes);
   }
   for (uint32_t i = 0, begin = 0, end = 0; i < ts_stride(shape); i++) {
     if (i >= end && extent[i] > 0) {

@@ -87,7 +87,7 @@ bool collector_add(struct collector *c, const struct entry *entry, uint64_t hash
   const uint32_t offset = (*slot >> TAG_BITS) * ALIGNMENT;
   if (*slot != 0 && offset >= c->written) {
     struct candidate *r = record_at(c, offset);
-    r->revisits = MAX_OF(entry->revisits, r->revisits);
+    r->revisits = (uint8_t)MAX_OF(entry->revisits, r->revisits);
     if (entry_prefers_link(entry->link, r->link))
       r->link = entry->link;
     return true;

@@ -44,7 +44,7 @@ static void advance(struct merge *m) {
 static void combine(struct entry *entry, const struct entry *other) {
   if (entry_prefers_link(other->link, entry->link))
     entry->link = other->link;
-  entry->revisits = MAX_OF(entry->revisits, other->revisits);
+  entry->revisits = (uint8_t)MAX_OF(entry->revisits, other->revisits);
   entry->is_new |= other->is_new;
 }
 

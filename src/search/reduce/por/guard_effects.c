@@ -6,8 +6,6 @@
  */
 #include "search/reduce/por/guard_effects.h"
 
-#include "base/bits.h"
-
 enum { OPEN_WORK = 8 }; /* the cost of setting up a guard */
 enum { MAX_RANGE = 64, MAX_TRIES = 1024, VALUES = 3 * EFFECTS_MAX_CONSTS + 3 };
 
@@ -193,7 +191,7 @@ static bool is_rendezvous(const struct ts_control *c, uint32_t step) {
 /* The values to try for a slot before and after the step. Leaving it unchanged is always tried
  * too. */
 struct trial {
-  int32_t before[VALUES], after[MAX_OF(MAX_RANGE, VALUES)];
+  int32_t before[VALUES], after[MAX_RANGE > VALUES ? MAX_RANGE : VALUES];
   uint32_t n_before, n_after;
 };
 
