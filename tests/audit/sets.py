@@ -98,6 +98,7 @@ def run_short_of_memory(t, refusal, words, expected):
     assert not any(text in done.stderr for text in ("internal error", "Sanitizer", "runtime error", "audit")), \
         (refusal, done.stderr[-1500:])
     answer = json.loads(done.stdout)
+    assert len(verdicts(answer)) == len(verdicts(expected)) or verdicts(answer) == ["inconclusive"], (refusal, answer)
     for found, right in zip(verdicts(answer), verdicts(expected)):
         assert found == right or (found == "inconclusive" and "memory" in done.stdout), (refusal, found, right)
     if answer["verdict"] == "verified" and not expected["abstraction"]:

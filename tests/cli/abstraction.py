@@ -84,6 +84,7 @@ def check_the_plain_command_uses_ranges(t):
     assert answer["sets"]["work"] < 2e6 and answer["totals"]["events"] < 5e6, (answer["sets"], answer["totals"])
 
 
+@large
 def check_the_report_claims_no_more_than_it_knows(t):
     t.file("m.pml", CLOCK + "active proctype Q() { end: t < 0 -> assert(t < -5) }")
     text = t.run("check", "m.pml", *SETS).stdout
@@ -160,6 +161,7 @@ def check_traps_stay_violated(t):
     forced(t, "sets", sends % "skip", "--no-audit", "--end-queues", "empty", status=1)
 
 
+@large
 def check_the_plain_command_is_not_trapped(t):
     for name in ("counter-wraps-past-its-guard", "error-needs-a-full-queue", "process-number-is-used-again"):
         text = (INPUTS / f"{name}.pml").read_text()

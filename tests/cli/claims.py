@@ -311,7 +311,8 @@ def check_several_marks_need_fewer_states(t):
         text = (t.folder / "m.trail").read_text()
         assert ("\ngeneral\n" in text) == (word != ""), text
         shown = t.run("trail", "m.pml", "m.trail").stdout
-        assert all(line in shown for line in done.stdout.splitlines() if line.startswith("   ")), shown
+        steps = [line for line in done.stdout.splitlines() if line.startswith("   ")]
+        assert steps and all(line in shown for line in steps), shown
     t.run("check", "--ltl", "<> (x == 30)", "m.pml", status=1)
     t.file("bad.trail", (t.folder / "m.trail").read_text().replace("statement ", "general\nstatement ", 1))
     t.error("trail", "m.pml", "bad.trail", says="no claim '<> (x == 30)' with several marks")

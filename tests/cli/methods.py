@@ -266,5 +266,18 @@ def check_words_of_a_store_that_rebuilds(t):
     t.run("check", "--store", "comback:actions+forward", "m.dve")
 
 
+def check_por_keeps_the_deadlocks_of_processes_too_long_for_its_sets(t):
+    """The unreachable chains force the first fallback of por/coarse_sets.c. x ends as 1 or 2, and R at b or c."""
+    states = ", ".join(f"s{i}" for i in range(10000))
+    chain = ", ".join(f"s{i} -> s{i + 1} {{}}" for i in range(9999))
+    t.file("m.dve", "byte x;\n" + "".join(
+        f"process {name} {{ state a, b, c, {states}; init a;\n"
+        f"  trans a -> b {{}}, b -> c {{ {step}; }}, c -> s0 {{ guard x == 9; }}, {chain}; }}\n"
+        for name, step in (("P", "effect x = 1"), ("Q", "effect x = 2"), ("R", "guard x == 0"))) + "system async;")
+    for reduction, stored in ("none", 30), ("por", 13):
+        answer = t.check("m.dve", "--reduce", reduction, "--no-deadlock", "--no-audit", "--compiler", "none")
+        assert (answer["deadlocks"], answer["states"]["stored"]) == (4, stored), answer
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -652,6 +652,7 @@ def check_formulas_about_runs(t):
             ("g", every % (no % (f % (no % token))), "! <> at < 1")]
     t.file("f.xml", QUERY % "".join(formula(name, inside) for name, inside, _ in told))
     lines = t.run("check", "m.pnml", "--queries", "f.xml", "--quiet").stdout.splitlines()
+    assert len(lines) == len(told), lines
     for line, (name, _, text) in zip(lines, told):
         status = t.run("check", "m.pnml", "--ltl", text, "--trail", "r.trail", "--force", "--self-check", status=None).returncode
         assert line == f"FORMULA {name} {['TRUE', 'FALSE'][status]} TECHNIQUES EXPLICIT", (line, text)

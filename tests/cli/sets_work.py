@@ -75,6 +75,7 @@ def random_sum(rng):
                    for _ in range(rng.randrange(6, 10)))[3:]
 
 
+@large
 def check_random_sums(t):
     """The sums are stored, so a wrong one changes the count. Their cells leave the tables and change within a step."""
     for seed in range(12):

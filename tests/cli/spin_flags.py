@@ -156,7 +156,9 @@ def check_only_cairn_check_uses_the_disk(t):
     assert "warning: -DBFS_DISK has no effect on the search: only cairn check" in said, said
     assert "out of memory" in said and said.count("hint: cairn check can go on on disk") == 1, said
     assert "disk" not in verify(t, CASES)
-    for needless in re.findall(r"not needed:((?:\n .*)*)", t.run("spin", "--").stdout):
+    lists = re.findall(r"not needed:((?:\n .*)*)", t.run("spin", "--").stdout)
+    assert lists
+    for needless in lists:
         assert "-DBFS_DISK" not in needless and "-DUSE_DISK" not in needless, needless
 
 

@@ -437,6 +437,7 @@ active [3] proctype P() provided (!held[_pid]) { d_step { n++; held[_pid] = (n =
 """
 
 
+@large
 def check_a_trail_gets_the_removals_that_provided_allows(t):
     for last in "1", "3", "4":
         for wait in "n == 4", "timeout -> assert(n < 3)":

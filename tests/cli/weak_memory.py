@@ -189,6 +189,7 @@ def check_stores_arrive_in_the_end(t):
         t.check("spin.pml", *model, "--ltl", "<> seen", status=1)
 
 
+@large
 def check_claims_keep_their_sequentially_consistent_counterexamples(t):
     rest = "byte x, y; bit ghost;\nactive proctype Q() { end: x + y == 3 }\n"
     for body, claim in (("x = 1; y = 1", "never { x == 0; x == 1 }"),
@@ -790,6 +791,7 @@ def check_a_checkpoint_resumes_its_pass(t):
 # ---- fences -------------------------------------------------------------------------------
 
 
+@large
 def check_the_fences_suffice_and_none_can_go(t):
     for name, model, wanted, status in (("peterson.pml", TSO, ["21"], 0), ("peterson.pml", PSO, ["20", "21"], 0),
                                         ("peterson.pml", RA, ["20", "21"], 0), ("wakeup.pml", RA, ["18", "30"], 0)):

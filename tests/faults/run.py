@@ -25,25 +25,26 @@ from mpirun import skip_without_mpi  # noqa: E402
 STAMP = operator.attrgetter("st_mtime_ns", "st_size", "st_mode")
 
 
-def link_inputs(source, stock, folder):
-    """Hard links are much cheaper than copies. They lead to a stock of copies, renewed if a row has changed them."""
-    for entry in os.scandir(source):
-        copy, link = f"{stock}/{entry.name}", f"{folder}/{entry.name}"
-        if entry.is_dir():
-            shutil.copytree(entry, link)
-            continue
-        if not os.path.exists(copy) or STAMP(os.stat(copy)) != STAMP(entry.stat()):
-            Path(copy).unlink(missing_ok=True)
-            shutil.copy2(entry, copy)
-        os.link(copy, link)
+def restore_inputs(folder, inputs):
+    """Removes what the last row has made or changed, and copies what is then missing. That is much cheaper than a new
+    folder. `inputs` has the stamp of each file by name, and None for a subfolder."""
+    kept = set()
+    for entry in list(os.scandir(folder)):
+        if entry.is_dir(follow_symlinks=False):
+            shutil.rmtree(entry)
+        elif STAMP(entry.stat(follow_symlinks=False)) == inputs.get(entry.name):
+            kept.add(entry.name)
+        else:
+            os.unlink(entry)
+    for name in inputs.keys() - kept:
+        (shutil.copy2 if inputs[name] else shutil.copytree)(HERE / "inputs" / name, f"{folder}/{name}")
 
 
-def passes(row, cairn, stock):
-    with tempfile.TemporaryDirectory() as folder:
-        link_inputs(HERE / "inputs", stock, folder)
-        env = dict(os.environ, PATH=f"{cairn.parent}:{os.environ['PATH']}", XDG_CACHE_HOME=folder, TESTS=HERE.parent)
-        done = subprocess.run(["bash", "-c", row["command"]], cwd=folder, env=env, text=True, timeout=300,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
+def passes(row, cairn, folder, inputs):
+    restore_inputs(folder, inputs)
+    env = dict(os.environ, PATH=f"{cairn.parent}:{os.environ['PATH']}", XDG_CACHE_HOME=folder, TESTS=HERE.parent)
+    done = subprocess.run(["bash", "-c", row["command"]], cwd=folder, env=env, text=True, timeout=300,
+                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
     pattern = row["output"] or ""
     matches = bool(re.search(pattern.removeprefix("!"), done.stdout)) != pattern.startswith("!")
     if done.returncode == 77 and "deny-" in row["command"]:
@@ -72,8 +73,9 @@ def main():
     if rows and all("ranks-on-loopback.sh" in row["command"] for row in rows):
         skip_without_mpi(args.cairn)
     os.environ["CAIRN_CLOCK"] = "work"
-    with tempfile.TemporaryDirectory() as stock:
-        results = [passes(row, args.cairn.resolve(), stock) for row in rows]
+    inputs = {entry.name: None if entry.is_dir() else STAMP(entry.stat()) for entry in os.scandir(HERE / "inputs")}
+    with tempfile.TemporaryDirectory() as folder:
+        results = [passes(row, args.cairn.resolve(), folder, inputs) for row in rows]
     print(f"{results.count(True)} passed, {results.count(False)} failed")
     return 0 if True in results and False not in results else 1
 

@@ -11,6 +11,6 @@ from steps import ROOT, Steps
 
 steps = Steps(["sh", "-ec"], cwd=ROOT)
 steps.require(f"scripts/configure build-posix --werror -Dsystem=posix {shlex.join(sys.argv[1:])}")
-for tests in "--suite quick", "base guard native", "--suite full cli-bench cli-embedded cli-foreign":
+for tests in "--suite quick", "--suite full cli-bench cli-embedded cli-foreign":
     print(steps.run(f"tools/check.py build-posix {tests}").splitlines()[-1])
 sys.exit(steps.finish())

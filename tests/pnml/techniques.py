@@ -265,6 +265,7 @@ class Checker:
         shortcut, bits = ("invariants", "equation")[turn % 2], ("8", "8", "16")[turn % 3]
         words = ("--queries", "f.xml", *LARGE, "--shortcuts", shortcut, "--token-bits", bits)
         got = [q["answer"] for q in self.check(*words, statuses=(0, 3))["queries"]]
+        assert len(got) == len(expected), "%s, expected %s" % (got, expected)
         assert all(a in (None, str(b).upper()) for a, b in zip(got, expected)), "%s, expected %s" % (got, expected)
         t = f.rng.randrange(n)
         self.verify(["--invariant", "!fireable(t%d)" % t, "--shortcuts", "invariants,equation"], t not in fired)

@@ -46,6 +46,7 @@ unit_tests = [
   ['independence', [ts_lib, base_lib]],
   ['por_check', [ts_lib, base_lib]],
   ['reduce', [search_lib, store_lib, ts_lib, base_lib]],
+  ['coarse_sets', [search_lib, ts_lib, base_lib]],
   ['recall', [search_lib, store_lib, ts_lib, base_lib]],
   ['seen', [search_lib, store_lib, ts_lib, base_lib]],
   ['observed', [ts_lib, base_lib]],
@@ -60,21 +61,21 @@ unit_tests = [
   ['sink', [base_lib]],
   ['record', back_end],
 ]
-# Units run under the sanitizers. Those that would take a minute there do so only in `make check-all`.
+# Units are in the parts `quick` and `sanitize`, except these, which take several seconds and are in `full`. They would
+# take a minute under the sanitizers, and so run there only in `make check-all`.
 slow_units = ['cleary', 'comback', 'cycle_moves', 'farkas', 'lossy', 'ltl', 'move', 'search', 'sorted', 'store']
-quick_units = ['library', 'inside', 'invariants', 'operators', 'schedule', 'step', 'symbolic']
 real_time_units = ['guard', 'native'] # they wait for timers and compilers
 foreach t : cmocka.found() ? unit_tests : []
   if t[0] == 'emit' and not tcc.found()
-    test(t[0], python, args: ['-c', 'print("SKIP libtcc is missing"); exit(77)'], suite: ['unit', 'sanitize'])
+    test(t[0], python, args: ['-c', 'print("SKIP libtcc is missing"); exit(77)'],
+      suite: ['unit', 'quick', 'sanitize'])
     continue
   endif
   unit = executable('test_' + t[0], 'test_' + t[0] + '.c', t.get(2, []), link_with: t[1],
     kwargs: test_program + {'dependencies': [cmocka] + external})
   is_shared = t[0] == 'dve'
   test(t[0], is_shared ? python : unit, args: is_shared ? [root / 'bench/public.py', '--run', unit] : [],
-    suite: ['unit', t[0] in slow_units ? 'full' : 'sanitize'] + (t[0] in quick_units ? ['quick'] : [])
-      + (is_shared ? ['shared'] : []),
+    suite: ['unit'] + (t[0] in slow_units ? ['full'] : ['quick', 'sanitize']) + (is_shared ? ['shared'] : []),
     env: fixed + (t[0] in real_time_units ? ['CAIRN_CLOCK=real'] : []), timeout: hang_seconds, priority: 1)
 endforeach
 if not cmocka.found()

@@ -142,6 +142,7 @@ class MergedCase(Case):
         if verdict == "conforms":
             assert sorted(shown) == ids and accepts(faultless[agreeing[0]]), ("binding", files, answer)
         else:
+            assert len(answer["next"]) == len(files), ("next lines", files, answer)
             cut = tuple(len(file) if line["line"] is None else line["line"] - 1
                         for file, line in zip(files, answer["next"]))
             assert sum(cut) == explained and agreeing, ("next lines", files, answer)
