@@ -3,10 +3,10 @@
 #ifndef CAIRN_DRIVER_STATE_H
 #define CAIRN_DRIVER_STATE_H
 
-#include "driver/buffers.h"
 #include "driver/cluster/cluster.h"
 #include "driver/driver.h"
 #include "driver/job/state.h"
+#include "driver/load/buffers.h"
 #include "driver/nets/job_nets.h"
 #include "driver/schedule/scheduler.h"
 #include "driver/summary.h"

@@ -3,7 +3,7 @@
 
 #include "driver/attempt/judge.h"
 #include "driver/job/state.h"
-#include "driver/nets/queries.h"
+#include "driver/observe/queries.h"
 #include "driver/plan/scale.h"
 
 #include "report/result/symmetry.h"

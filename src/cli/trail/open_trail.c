@@ -18,7 +18,7 @@
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "driver/load/old_trail.h"
-#include "driver/nets/flaws.h"
+#include "driver/observe/flaws.h"
 #include "driver/output/rerun.h"
 #include "report/trail/cause.h"
 #include "report/trail/cycle.h"

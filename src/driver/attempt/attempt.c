@@ -4,7 +4,7 @@
 #include "driver/attempt/judge.h"
 #include "driver/attempt/swarm.h"
 #include "driver/attempt/unmerged.h"
-#include "driver/nets/queries.h"
+#include "driver/observe/queries.h"
 #include "driver/plan/external.h"
 #include "driver/plan/threads.h"
 

@@ -8,7 +8,7 @@
 #include "driver/attempt/system.h"
 #include "driver/cluster/cluster.h"
 #include "driver/load/variants.h"
-#include "driver/nets/observers.h"
+#include "driver/observe/observers.h"
 #include "driver/output/rerun.h"
 #include "driver/plan/plan.h"
 

@@ -8,7 +8,7 @@
 #include "driver/attempt/swarm.h"
 
 #include "driver/attempt/swarm_wave.h"
-#include "driver/nets/visitor.h"
+#include "driver/observe/visitor.h"
 
 #include "base/clock.h"
 #include "base/sink.h"

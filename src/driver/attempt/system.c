@@ -1,7 +1,7 @@
 /* system.c - builds the transition system that one search runs on. See system.h. */
 #include "driver/attempt/system.h"
 
-#include "driver/trial.h"
+#include "driver/attempt/trial.h"
 
 #include "report/outcome.h"
 #include "report/result/symmetry.h"

@@ -6,9 +6,9 @@
  */
 #include "driver/checkpoint/checkpoint.h"
 
-#include "driver/buffers.h"
 #include "driver/checkpoint/unsound.h"
 #include "driver/cluster/cluster.h"
+#include "driver/load/buffers.h"
 
 #include "base/bits.h"
 #include "base/clock.h"

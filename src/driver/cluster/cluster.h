@@ -6,8 +6,8 @@
 #ifndef CAIRN_DRIVER_CLUSTER_CLUSTER_H
 #define CAIRN_DRIVER_CLUSTER_CLUSTER_H
 
-#include "driver/buffers.h"
 #include "driver/cluster/division.h"
+#include "driver/load/buffers.h"
 #include "driver/load/variants.h"
 
 struct cluster { /* what the launch has found out */

@@ -1,10 +1,10 @@
 /* job_search.c - the three steps of a search for a task. See job.h. */
 #include "driver/job/state.h"
 
+#include "driver/attempt/widen.h"
 #include "driver/job/restart.h"
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
-#include "driver/nets/widen.h"
 #include "driver/plan/scale.h"
 #include "driver/plan/threads.h"
 

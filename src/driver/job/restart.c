@@ -2,8 +2,8 @@
 #include "driver/job/restart.h"
 
 #include "driver/attempt/judge.h"
+#include "driver/attempt/widen.h"
 #include "driver/job/state.h"
-#include "driver/nets/widen.h"
 
 #include "search/parallel/pace.h"
 #include "search/rules_traits.h"

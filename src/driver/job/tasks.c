@@ -3,7 +3,7 @@
 #include "driver/job/tasks.h"
 
 #include "driver/job/witness.h"
-#include "driver/nets/queries.h"
+#include "driver/observe/queries.h"
 #include "driver/plan/threads.h"
 
 #include <assert.h>

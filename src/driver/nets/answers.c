@@ -5,8 +5,8 @@
  */
 #include "driver/nets/answers.h"
 
-#include "driver/nets/queries.h"
 #include "driver/nets/state.h"
+#include "driver/observe/queries.h"
 #include "driver/output/outputs.h"
 #include "driver/schedule/activity.h"
 

@@ -7,9 +7,9 @@
  * in a process of its own.
  */
 #include "driver/nets/answers.h"
-#include "driver/nets/net_plan.h"
-#include "driver/nets/queries.h"
 #include "driver/nets/state.h"
+#include "driver/observe/queries.h"
+#include "driver/plan/net_plan.h"
 #include "driver/plan/scale.h"
 #include "driver/schedule/activity.h"
 

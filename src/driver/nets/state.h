@@ -3,7 +3,7 @@
 #define CAIRN_DRIVER_NETS_STATE_H
 
 #include "driver/nets/job_nets.h"
-#include "driver/nets/net_plan.h"
+#include "driver/plan/net_plan.h"
 
 #include "net/decide/audit.h"
 #include "net/decide/equation.h"

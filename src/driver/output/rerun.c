@@ -6,7 +6,7 @@
  * lost silently.
  */
 #include "driver/output/rerun.h"
-#include "driver/buffers.h"
+#include "driver/load/buffers.h"
 #include "options/shell_quote.h"
 
 #include "base/staged.h"

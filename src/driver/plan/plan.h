@@ -2,7 +2,7 @@
 #ifndef CAIRN_DRIVER_PLAN_PLAN_H
 #define CAIRN_DRIVER_PLAN_PLAN_H
 
-#include "driver/nets/net_plan.h"
+#include "driver/plan/net_plan.h"
 #include "driver/plan/request.h"
 
 /* Lists the tasks for the compiled model, falling back to safety if that makes the request

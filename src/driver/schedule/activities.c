@@ -1,7 +1,7 @@
 /* activities.c - what gets time beside the main searches, and how much. See activity.h. */
 #include "driver/schedule/activity.h"
 
-#include "driver/nets/net_plan.h"
+#include "driver/plan/net_plan.h"
 
 enum { FROM_START = ACTIVITY_OPENING | ACTIVITY_ROUND };
 

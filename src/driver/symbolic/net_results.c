@@ -2,8 +2,8 @@
 #include "driver/symbolic/net_results.h"
 
 #include "driver/nets/answers.h"
-#include "driver/nets/flaws.h"
-#include "driver/nets/queries.h"
+#include "driver/observe/flaws.h"
+#include "driver/observe/queries.h"
 #include "driver/symbolic/session.h"
 
 #include "net/fire.h"

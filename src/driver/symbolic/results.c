@@ -6,9 +6,9 @@
  */
 #include "driver/symbolic/results.h"
 
+#include "driver/attempt/widen.h"
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
-#include "driver/nets/widen.h"
 #include "driver/symbolic/finding.h"
 #include "driver/symbolic/net_results.h"
 

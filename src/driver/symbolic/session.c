@@ -2,8 +2,8 @@
  * session.h. */
 #include "driver/symbolic/session.h"
 
-#include "driver/nets/queries.h"
-#include "driver/nets/widen.h"
+#include "driver/attempt/widen.h"
+#include "driver/observe/queries.h"
 #include "driver/plan/plan.h"
 #include "driver/plan/threads.h"
 #include "driver/symbolic/state.h"

@@ -1,7 +1,7 @@
 /* net_plan.h - what a net adds to the plan: tasks for its queries, and *shortcuts*, the
  * techniques that decide it without a complete search (shortcuts.c). */
-#ifndef CAIRN_DRIVER_NETS_NET_PLAN_H
-#define CAIRN_DRIVER_NETS_NET_PLAN_H
+#ifndef CAIRN_DRIVER_PLAN_NET_PLAN_H
+#define CAIRN_DRIVER_PLAN_NET_PLAN_H
 
 #include "driver/plan/request.h"
 

@@ -1,7 +1,7 @@
 /* flaws.h - global defects of a Petri net (enum ts_flaw), such as a transition that is not
  * live. Makes a search look for them, and confirms them when a trail is replayed. */
-#ifndef CAIRN_DRIVER_NETS_FLAWS_H
-#define CAIRN_DRIVER_NETS_FLAWS_H
+#ifndef CAIRN_DRIVER_OBSERVE_FLAWS_H
+#define CAIRN_DRIVER_OBSERVE_FLAWS_H
 
 #include "driver/load/loader.h"
 

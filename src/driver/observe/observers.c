@@ -1,7 +1,7 @@
 /* observers.c - attaches the observers of a net to a search. See observers.h. */
-#include "driver/nets/observers.h"
+#include "driver/observe/observers.h"
 
-#include "driver/nets/queries.h"
+#include "driver/observe/queries.h"
 
 #include "net/decide/slice.h"
 

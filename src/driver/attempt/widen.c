@@ -4,7 +4,7 @@
  * short search for a *pump* comes first: a firing sequence that can repeat forever and adds
  * tokens (net/pump.h). If it succeeds and nothing else is requested, the search ends early.
  */
-#include "driver/nets/widen.h"
+#include "driver/attempt/widen.h"
 
 #include "net/pump.h"
 

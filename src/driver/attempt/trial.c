@@ -6,7 +6,7 @@
  * soon as it has met enough renamings. A small group is not even tried if choosing a
  * representative costs more than the group can save.
  */
-#include "driver/trial.h"
+#include "driver/attempt/trial.h"
 
 #include "ts/list.h"
 #include "ts/survey.h"

@@ -1,7 +1,7 @@
 /* follow.h - the ranks other than 0, which take part in parallel searches and make the runs of
  * a swarm, but keep no results. */
-#ifndef CAIRN_DRIVER_CLUSTER_FOLLOW_H
-#define CAIRN_DRIVER_CLUSTER_FOLLOW_H
+#ifndef CAIRN_DRIVER_FOLLOW_H
+#define CAIRN_DRIVER_FOLLOW_H
 
 #include "driver/job/job.h"
 

@@ -2,7 +2,7 @@
  *
  * Soundness, liveness and reversibility are judged on the terminal components (net/terminal.h).
  */
-#include "driver/nets/flaws.h"
+#include "driver/observe/flaws.h"
 
 #include "base/exit_status.h"
 #include "base/guard.h"

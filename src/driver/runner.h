@@ -1,6 +1,6 @@
 /* runner.h - the order in which the tasks of a job are searched. */
-#ifndef CAIRN_DRIVER_SCHEDULE_RUNNER_H
-#define CAIRN_DRIVER_SCHEDULE_RUNNER_H
+#ifndef CAIRN_DRIVER_RUNNER_H
+#define CAIRN_DRIVER_RUNNER_H
 
 #include "driver/schedule/scheduler.h"
 

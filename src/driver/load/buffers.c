@@ -1,5 +1,5 @@
 /* buffers.c - the order of the passes under weak memory, and their options. See buffers.h. */
-#include "driver/buffers.h"
+#include "driver/load/buffers.h"
 
 #include "base/source.h"
 #include "ts/weak.h"

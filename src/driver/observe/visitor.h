@@ -1,6 +1,6 @@
 /* visitor.h - observes each marking of a net, to count its tokens and to answer queries. */
-#ifndef CAIRN_DRIVER_NETS_VISITOR_H
-#define CAIRN_DRIVER_NETS_VISITOR_H
+#ifndef CAIRN_DRIVER_OBSERVE_VISITOR_H
+#define CAIRN_DRIVER_OBSERVE_VISITOR_H
 
 #include "net/decide/samples.h"
 #include "net/query.h"

@@ -3,7 +3,7 @@
  * Rank 0 enforces the time limit. The other ranks have a slightly later deadline, which bounds
  * the work that they do on their own.
  */
-#include "driver/cluster/follow.h"
+#include "driver/follow.h"
 
 #include "driver/attempt/swarm.h"
 #include "driver/job/sharing.h"

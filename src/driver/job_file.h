@@ -1,6 +1,6 @@
 /* job_file.h - the section of a checkpoint that records the progress of the whole job. */
-#ifndef CAIRN_DRIVER_JOB_JOB_FILE_H
-#define CAIRN_DRIVER_JOB_JOB_FILE_H
+#ifndef CAIRN_DRIVER_JOB_FILE_H
+#define CAIRN_DRIVER_JOB_FILE_H
 
 #include "driver/symbolic/state.h"
 

@@ -8,7 +8,7 @@
  * claim, and the automatic plan also gives those that it can reduce for a search of their own,
  * in a slice of the net.
  */
-#include "driver/nets/queries.h"
+#include "driver/observe/queries.h"
 
 #include "base/exit_status.h"
 #include "lang/pnml/queries.h"

@@ -3,8 +3,8 @@
  *
  * This applies only to nets, and not with --token-bits.
  */
-#ifndef CAIRN_DRIVER_NETS_WIDEN_H
-#define CAIRN_DRIVER_NETS_WIDEN_H
+#ifndef CAIRN_DRIVER_ATTEMPT_WIDEN_H
+#define CAIRN_DRIVER_ATTEMPT_WIDEN_H
 
 #include "driver/attempt/attempt.h"
 

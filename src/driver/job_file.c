@@ -6,7 +6,7 @@
  * have verified wrongly. A search is identified by its task, stage and number of partitions,
  * from which the plan derives its methods and engine.
  */
-#include "driver/job/job_file.h"
+#include "driver/job_file.h"
 
 #include "driver/attempt/continuation.h"
 #include "driver/job/state.h"

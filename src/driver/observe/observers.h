@@ -1,11 +1,11 @@
 /* observers.h - what an attempt at a net observes beside its errors: token counts, answers to
  * queries, and flaws. */
-#ifndef CAIRN_DRIVER_NETS_OBSERVERS_H
-#define CAIRN_DRIVER_NETS_OBSERVERS_H
+#ifndef CAIRN_DRIVER_OBSERVE_OBSERVERS_H
+#define CAIRN_DRIVER_OBSERVE_OBSERVERS_H
 
-#include "driver/nets/flaws.h"
-#include "driver/nets/net_plan.h"
-#include "driver/nets/visitor.h"
+#include "driver/observe/flaws.h"
+#include "driver/observe/visitor.h"
+#include "driver/plan/net_plan.h"
 
 /* All zero for a model that is no net. */
 struct observers {

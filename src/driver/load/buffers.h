@@ -5,8 +5,8 @@
  * commits a full buffer can only find errors, or show that there are none up to its bound. One
  * that merges old values can only prove.
  */
-#ifndef CAIRN_DRIVER_BUFFERS_H
-#define CAIRN_DRIVER_BUFFERS_H
+#ifndef CAIRN_DRIVER_LOAD_BUFFERS_H
+#define CAIRN_DRIVER_LOAD_BUFFERS_H
 
 #include "options/options.h"
 

@@ -11,10 +11,10 @@
  * calls the functions below in their order: it loads the queries, runs the tasks that are still
  * needed, records each result, and reports the answers.
  */
-#ifndef CAIRN_DRIVER_NETS_QUERIES_H
-#define CAIRN_DRIVER_NETS_QUERIES_H
+#ifndef CAIRN_DRIVER_OBSERVE_QUERIES_H
+#define CAIRN_DRIVER_OBSERVE_QUERIES_H
 
-#include "driver/nets/net_plan.h"
+#include "driver/plan/net_plan.h"
 
 #include "net/query.h"
 #include "report/outcome.h"

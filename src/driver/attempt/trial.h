@@ -1,6 +1,6 @@
 /* trial.h - finds out on a sample of states whether a group of renamings is worth its time. */
-#ifndef CAIRN_DRIVER_TRIAL_H
-#define CAIRN_DRIVER_TRIAL_H
+#ifndef CAIRN_DRIVER_ATTEMPT_TRIAL_H
+#define CAIRN_DRIVER_ATTEMPT_TRIAL_H
 
 #include "ts/symmetry.h"
 

@@ -4,7 +4,7 @@
  * partition, or a run of a swarm, updates a private block that is merged later: the maximal
  * token counts, followed by a copy of the queries' findings.
  */
-#include "driver/nets/visitor.h"
+#include "driver/observe/visitor.h"
 
 #include "ts/product/product.h"
 
