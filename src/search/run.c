@@ -8,6 +8,7 @@
  */
 #include "search/forget/first.h"
 #include "search/lifecycle.h"
+#include "search/migration/estimate.h"
 #include "search/parallel/parallel.h"
 #include "search/polling.h"
 #include "search/rules_traits.h"
@@ -164,4 +165,11 @@ void search_run_once(const struct ts *ts, const struct search_options *options,
   }
   run(ts, &first.second, budget, result);
   first_end(&first);
+}
+
+void search_run(const struct ts *ts, const struct search_options *options,
+                struct budget *budget, struct search_result *result) {
+  const double began = clock_now();
+  search_run_once(ts, options, budget, result);
+  search_try_stores(search_run_once, ts, options, began, result);
 }

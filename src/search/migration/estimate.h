@@ -23,6 +23,14 @@ struct curve;
  * omits stores whose trial runs out of memory, and those that reconstruct states. */
 bool search_estimate_stores(struct search *);
 
+typedef void search_function(const struct ts *, const struct search_options *, struct budget *,
+                             struct search_result *);
+/* If a search that is now closed ran out of memory, makes the trial searches with this
+ * function, and fills result->estimate with what each growing store would take for its states.
+ */
+void search_try_stores(search_function *, const struct ts *, const struct search_options *,
+                       double began, struct search_result *);
+
 /* Whether the search could have started with this store. Cycle searches and parallel searches
  * rule some out. */
 bool search_allows_store(const struct search *, const struct store_kind *);

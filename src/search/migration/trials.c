@@ -25,9 +25,9 @@ static bool should_continue(void *context, const struct search_stats *figures) {
 }
 
 /* Searches the model again with this store, and records in `curve` how its size grows. */
-static void run_trial(const struct ts *ts, const struct search_options *options,
-                      const struct store_kind *kind, struct curve *curve, double seconds,
-                      struct budget *budget) {
+static void run_trial(search_function *search, const struct ts *ts,
+                      const struct search_options *options, const struct store_kind *kind,
+                      struct curve *curve, double seconds, struct budget *budget) {
   struct search_result found;
   struct search_options trial = {.order = options->order,
                                  .reduce = options->reduce,
@@ -43,7 +43,7 @@ static void run_trial(const struct ts *ts, const struct search_options *options,
   while (trial.limit.states > TRIAL_MAX_STATES)
     trial.limit.states /= 2;
   budget_trim(); /* release what the previous search freed */
-  search_run_once(ts, &trial, budget, &found);
+  search(ts, &trial, budget, &found);
   search_result_free(&found);
 }
 
@@ -57,12 +57,12 @@ static bool is_tried(const struct store_kind *kind) {
   return !kind->sized && !store_defers(kind);
 }
 
-/* If the search, which is now closed, ran out of memory: fills result->estimate with what each
- * growing store would take for the states that it found. SEARCH_TREE means that the states
- * which --forget must keep did not fit; without a cache size, memory was the limit. Such a
- * search deletes states, so `reached` estimates how many distinct ones it found. A `sized`
- * store has a fixed size, and is not tried; nor is any compared with one that uses the disk. */
-static void run_trials(const struct ts *ts, const struct search_options *options, double began,
+/* SEARCH_TREE means that the states which --forget must keep did not fit; without a cache size,
+ * memory was the limit. Such a search deletes states, so `reached` estimates how many distinct
+ * ones it found. A `sized` store has a fixed size, and is not tried; nor is any compared with
+ * one that uses the disk. */
+void search_try_stores(search_function *search, const struct ts *ts,
+                       const struct search_options *options, double began,
                        struct search_result *result) {
   const struct search_stats *f = &result->stats;
   const bool out_of_memory = result->limit == SEARCH_MEMORY ||
@@ -84,16 +84,8 @@ static void run_trials(const struct ts *ts, const struct search_options *options
     if (!is_tried(store_kinds[i]) || result->n_estimates == SEARCH_MAX_ESTIMATES)
       continue;
     curve_begin(&curve, store_kinds[i], states);
-    run_trial(ts, options, store_kinds[i], &curve, seconds / left--, result->budget);
+    run_trial(search, ts, options, store_kinds[i], &curve, seconds / left--, result->budget);
     if (curve_seen(&curve) > 0)
       search_add_estimate(result, store_kinds[i], &curve);
   }
-}
-
-/* Runs the search, and then the trial searches if it ran out of memory. */
-void search_run(const struct ts *ts, const struct search_options *options,
-                struct budget *budget, struct search_result *result) {
-  const double began = clock_now();
-  search_run_once(ts, options, budget, result);
-  run_trials(ts, options, began, result);
 }
