@@ -51,6 +51,8 @@ MAY_INCLUDE = {
 # Subfolders, lowest first: each may use those before it. "." stands for the modules of the folder itself; without
 # it the folder may hold only headers, which are shared by all its subfolders.
 ORDER = {
+    "driver": ["load", "cluster", "methods", "plan", "checkpoint", "output", "observe", "attempt", "job", "nets",
+               "symbolic", "vacuity", "schedule", "."],
     "ir": ["model", "layout", "weak", "deps", "opt", "symmetry", "step", "explain", "values", "backward"],
     "net": [".", "decide"],
     "native/emit": ["common", "static", "dynamic", "backward", "."],
@@ -70,7 +72,7 @@ PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/pl
                              "driver/attempt/judge.c",
                              "driver/nets/soundness.c", "search/shorten/around.c", "search/shorten/shorten.c"},
            "driver/job/state.h": {"driver/job", "driver/state.h", "driver/exploration.c", "driver/summary.c",
-                                  "driver/follow.c", "driver/runner.c", "driver/vacuity/conditions.c"},
+                                  "driver/follow.c", "driver/job_file.c", "driver/runner.c", "driver/vacuity/conditions.c"},
            "driver/state.h": {"driver/driver.c", "driver/passes.c", "driver/readings.c"}}
 SYSTEM = "base/system"
 # Only this file starts child processes, through SYSTEM.

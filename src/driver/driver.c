@@ -10,7 +10,7 @@
 #include "driver/plan/expect.h"
 #include "driver/plan/threads.h"
 #include "driver/runner.h"
-#include "driver/schedule/cpu.h"
+#include "driver/schedule/activity.h"
 #include "driver/schedule/schedule.h"
 #include "driver/state.h"
 #include "driver/symbolic/session.h"
@@ -159,7 +159,7 @@ static bool load(struct driver *d) {
   checkpoint_set_stage(&d->checkpoint, l, d->plan.is_automatic);
   d->plan.tests_guesses = (d->checkpoint.stage.chosen & BUFFERS_CHOSE_READING) != 0;
   threads_choose(&d->plan);
-  d->plan.sets_are_inline = SYSTEM_IS_BROWSER || session_is_forced("inline");
+  d->plan.sets_are_inline = SYSTEM_IS_BROWSER || sets_is_forced("inline");
   watch_missing_plan(d);
   const char *why = plan_choose(&d->plan);
   if (!d->plan.o->value[OPTION_ORDER].given)
@@ -382,6 +382,10 @@ static void follow(struct driver *d) {
   d->next_pass = follow_run(&d->job, is_open ? &d->identity : NULL);
 }
 
+static void collect_sets(void *scheduler) {
+  activity_symbolic.update(scheduler);
+}
+
 /* Gives each owner the parts of the job that it uses. */
 static void connect_parts(struct driver *d) {
   struct job *job = &d->job;
@@ -396,7 +400,8 @@ static void connect_parts(struct driver *d) {
                               .reporter = &job->reporter,
                               .audit = &job->audit,
                               .rerun = &d->rerun,
-                              .sched = &d->scheduler};
+                              .collect = collect_sets,
+                              .context = &d->scheduler};
   d->sets = (struct job_sets){.job = job,
                               .plan = &d->plan,
                               .checkpoint = &d->checkpoint,

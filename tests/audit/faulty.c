@@ -6,7 +6,7 @@
 #include "cli/runs/runs.h"
 #include "driver/checkpoint/checkpoint.h"
 #include "driver/load/variants.h"
-#include "driver/vacuity/conditions.h"
+#include "driver/vacuity/vacuity.h"
 #include "ir/ir.h"
 #include "ir/opt/dead.h"
 #include "ir/opt/opt.h"
@@ -118,10 +118,10 @@ WRAP(bool, fair_steps_mark, const struct ts_shape *shape, struct ts_step *step,
 }
 
 /* The fault "vacuity" is "merged", but only in the search for vacuous passes. */
-WRAP(bool, conditions_test, struct job *job, uint64_t cost,
-     const struct conditions_client *client) {
+WRAP(void, vacuity_test, const struct job_sets *sets, uint64_t cost,
+     struct outcome_vacuity *out) {
   is_after_verdict = true;
-  return __real_conditions_test(job, cost, client);
+  __real_vacuity_test(sets, cost, out);
 }
 
 /* A saved trail has lost its last event. */

@@ -1,7 +1,7 @@
 wraps = []
 foreach name : ['ir_control', 'ir_access', 'dead_begin', 'dead_read_starts', 'ir_may_remove_ended', 'network_check_handshakes',
     'ir_may_stall', 'variants_take_brief', 'checkpoint_begin', 'ir_stepper', 'symbolic_open', 'symbolic_close',
-    'search_result_serialize', 'fair_steps_mark', 'walk_begin', 'ir_clear_dead', 'conditions_test', 'runs_fire_all',
+    'search_result_serialize', 'fair_steps_mark', 'walk_begin', 'ir_clear_dead', 'vacuity_test', 'runs_fire_all',
     'changes_find', 'changes_drop_one_way', 'ranking_should_give_up', 'space_continue', 'cycles_find']
   wraps += '-Wl,--wrap=' + name
 endforeach

@@ -74,6 +74,13 @@ struct attempt {
   uint32_t n_merged, n_cleared;
 };
 
+/* The ticks (calls of ts_batch.tick) after which an expansion has clearly taken more than this
+ * cost. The steps between two ticks cost at least 2^16, and 256 ticks let any ordinary
+ * expansion end. */
+static inline uint64_t attempt_ticks(uint64_t cost) {
+  return 256 + (cost >> 16);
+}
+
 /* Opens the transition system and completes the search options. On failure, returns false and
  * sets *refusal to the reason, or to NULL if memory ran out. */
 bool attempt_open(struct attempt *, const char **refusal);

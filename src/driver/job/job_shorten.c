@@ -10,7 +10,7 @@
 
 #include "driver/attempt/continuation.h"
 #include "driver/attempt/judge.h"
-#include "driver/symbolic/session.h"
+#include "driver/job/sets.h"
 
 #include "base/clock.h"
 #include "search/frontier/frontier.h"
@@ -175,7 +175,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
       {.kind = SYMBOLIC_SAFETY},
       {.kind = SYMBOLIC_INVARIANT,
        .claim = has_claim ? &l->ts->shape->claim[a->task->claim] : NULL}};
-  struct symbolic_options options = session_options(job->plan, l);
+  struct symbolic_options options = sets_options(job->plan, l);
   options.question = question;
   options.n_questions = has_claim ? 2 : 1;
   options.is_for_claims = has_claim;
@@ -188,8 +188,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
       SETS_FACTOR * search_shortening_cost(job->costs.cost / SETS_FACTOR, NEAR_TRAIL);
   const double end = clock_now() + seconds_for(cost);
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
-  symbolic_start(s, cost / SYMBOLIC_WORK_COST, true);
-  session_wait_for_other(&job->reporter, s, end);
+  sets_work(&job->reporter, s, cost / SYMBOLIC_WORK_COST, end);
   const struct symbolic_answer *answer = &symbolic_report(s)->answer[options.n_questions - 1];
   if (answer->verdict == SYMBOLIC_FAILS && answer->paths.n == 0 &&
       answer->path.n_events < a->result.error.trail.n_events)
@@ -203,7 +202,7 @@ static bool suits_sets(const struct plan *plan, const struct attempt *a) {
   return r->error.trail.n_events > SHORT_TRAIL && r->error.trail.n_cycle == 0 &&
          !r->stats.sets.is_used && a->search.shortens && stages_may_use_sets(plan) &&
          loaded_is_compiled(plan->loaded) &&
-         (claim == NULL || session_is_invariant(a->outcome.system, claim));
+         (claim == NULL || sets_is_invariant(a->outcome.system, claim));
 }
 
 /* ---- a judged attempt ---- */
@@ -215,7 +214,7 @@ static void try_each(struct job *job, struct attempt *a) {
   struct variant *v =
       !suits_sets(job->plan, a) || !has_time(&job->stop, a)
           ? NULL
-          : variants_take_brief(&job->variants, a->variant->key.reductions & SESSION_REDUCTIONS,
+          : variants_take_brief(&job->variants, a->variant->key.reductions & SETS_REDUCTIONS,
                                 a->variant->key.layout_size);
   if (v != NULL && v->loaded->ts->stepper->obstacle == NULL)
     search_sets(job, a, v);

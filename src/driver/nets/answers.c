@@ -8,7 +8,6 @@
 #include "driver/nets/state.h"
 #include "driver/observe/queries.h"
 #include "driver/output/outputs.h"
-#include "driver/schedule/activity.h"
 
 #include "net/decide/ctl.h"
 #include "net/fire.h"
@@ -204,11 +203,9 @@ bool answers_refute(struct job_nets *nets, struct attempt *a, struct search_erro
   return is_valid;
 }
 
-/* ---- the activity ---- */
+/* ---- between and after the searches ---- */
 
-/* CTL formulas are evaluated once a search has ended with all markings. */
-static void update(struct scheduler *sched) {
-  struct job_nets *nets = sched->nets;
+void answers_update(struct job_nets *nets) {
   if (nets->plan->queries.n == 0)
     return;
   take_results(nets);
@@ -218,20 +215,18 @@ static void update(struct scheduler *sched) {
     answers_announce(nets);
 }
 
-/* If no explicit search has had a part in the answers, the report shows none. */
-static void finish(struct scheduler *sched) {
-  struct job_nets *nets = sched->nets;
+void answers_finish(struct job_nets *nets, bool has_searched, bool has_used_sets) {
   const struct net_queries *q = &nets->plan->queries;
   const char *technique = NULL;
-  update(sched);
+  answers_update(nets);
   for (uint32_t i = 0; i < q->n; i++) {
     const char *own = queries_technique(q->query[i].technique);
     if (q->query[i].technique != NET_BY_SEARCH)
       technique = technique == NULL || technique == own ? own : "several";
-    else if (sched->costs->totals.events > 0)
+    else if (has_searched)
       return;
   }
-  if (technique == NULL && q->n > 0 && sched->sets->stats.sets.is_used)
+  if (technique == NULL && q->n > 0 && has_used_sets)
     technique = queries_technique(NET_BY_SETS);
   if (technique == NULL)
     return;
@@ -245,5 +240,3 @@ static void finish(struct scheduler *sched) {
       a->result.limit = a->result.ended_by = nets->stop->ended_by;
   answers_prove(nets, a, true); /* each answer passes the gate in queries_answer() */
 }
-
-const struct activity activity_answers = {.update = update, .finish = finish};

@@ -4,7 +4,6 @@
 #define CAIRN_DRIVER_NETS_ANSWERS_H
 
 #include "driver/nets/job_nets.h"
-#include "driver/schedule/activity.h"
 
 struct net_run { /* from the initial marking */
   const uint32_t *transition;
@@ -24,9 +23,16 @@ void answers_announce(struct job_nets *);
 /* Likewise, but first takes the symbolic engine's answers, which nothing else collects during
  * walks and proofs. */
 static inline void answers_collect(struct job_nets *nets) {
-  activity_symbolic.update(nets->sched);
+  nets->collect(nets->context);
   answers_announce(nets);
 }
+
+/* Takes the results of the searches that have ended, and evaluates the CTL formulas once one
+ * has visited all markings. */
+void answers_update(struct job_nets *);
+/* After the searches. If no explicit one has had a part in the answers, the report shows none.
+ */
+void answers_finish(struct job_nets *, bool has_searched, bool has_used_sets);
 
 /* An attempt with an inconclusive result that has no states. NULL if memory ran out. */
 struct attempt *answers_begin(struct job_nets *, uint32_t task, const char *technique);

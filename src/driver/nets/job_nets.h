@@ -15,8 +15,9 @@ struct job_nets {
   struct reporter *reporter;
   struct audit_summary *audit;
   const struct rerun *rerun;
-  struct scheduler *sched; /* only for answers_collect() */
-  FILE *answers;           /* where queries are answered during the searches; or NULL */
+  void (*collect)(void *context); /* takes the symbolic engine's new answers */
+  void *context;
+  FILE *answers; /* where queries are answered during the searches; or NULL */
   /* All others begin as zero. */
   struct shortcuts *shortcuts; /* the list of those that have begun (state.h) */
   struct variant *wide_net;    /* see answers_wide_net() */

@@ -1,6 +1,6 @@
-/* shortcuts.c - what the automatic plan tries on a net that has outgrown its first search, as
- * activities: walks, local searches for CTL and LTL, place invariants, the state equation and,
- * for soundness, reduction rules.
+/* shortcuts.c - what the automatic plan tries on a net that has outgrown its first search:
+ * walks, local searches for CTL and LTL, place invariants, the state equation and, for
+ * soundness, reduction rules.
  *
  * They work on queries, so the invariants and the deadlock check of a safety task are restated
  * as such, and so are the conditions of CTL and LTL formulas. The solver runs beside the walks,
@@ -11,7 +11,6 @@
 #include "driver/observe/queries.h"
 #include "driver/plan/net_plan.h"
 #include "driver/plan/scale.h"
-#include "driver/schedule/activity.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
@@ -23,7 +22,6 @@ enum {
       10000000,   /* the cost for each open query before the solver, which is slow to start */
   MAX_SHARES = 8, /* of these, since a walk tests all queries */
   SOLVER_FACTOR = 4,  /* its first slice over that of the walks beside it */
-  SOLVER_GROWTH = 3,  /* between its slices, since each starts afresh */
   COUNTED_WALKS = 4,  /* along each solution of the equation, in different orders */
   FEW_STATES = 10000, /* of a reduced net, which is searched before longer walks */
   WALK_WORK = 1 << 22 /* of one walk, so that limits are noticed */
@@ -442,7 +440,7 @@ static void begin(struct shortcuts *s, uint64_t cost) {
     soundness_by_rules(s, 0);
 }
 
-/* ---- the activities ---- */
+/* ---- slices ---- */
 
 /* If memory runs out, the shortcuts end and the searches go on. */
 static void guarded(struct shortcuts *s, void (*work)(struct shortcuts *, uint64_t),
@@ -466,8 +464,7 @@ static void guarded(struct shortcuts *s, void (*work)(struct shortcuts *, uint64
 }
 
 /* Small limits of the first search, as in tests, shorten the first walks too. */
-static void open_shortcuts(struct job_nets *nets, uint32_t task,
-                           enum shortcuts_subject subject) {
+void shortcuts_open(struct job_nets *nets, uint32_t task, enum shortcuts_subject subject) {
   const struct option_value *v = nets->plan->o->value;
   struct arena *arena = arena_open_nested(nets->plan->loaded->arena);
   struct shortcuts *s = ARENA_NEW(arena, struct shortcuts);
@@ -484,58 +481,13 @@ static void open_shortcuts(struct job_nets *nets, uint32_t task,
   guarded(s, begin, scale_first_states(nets->plan->o) < 100 ? FIRST_WALKS / 50 : FIRST_WALKS);
 }
 
-/* NULL unless they have begun. */
-static struct shortcuts *of_subject(const struct activity_slice *slice) {
-  struct shortcuts *s = slice->sched->nets->shortcuts;
-  while (s != NULL && (int)s->subject != slice->argument)
-    s = s->next;
-  return s;
+bool shortcuts_have_work(const struct shortcuts *s) {
+  return may_go_on(s, 0);
 }
 
-static struct shortcuts *shortcuts_of(const struct activity_slice *slice) {
-  struct shortcuts *s = of_subject(slice);
-  return s != NULL && s->task == slice->task ? s : NULL;
+void shortcuts_work(struct shortcuts *s, enum shortcuts_step step, uint64_t cost) {
+  if (step == SHORTCUTS_JOIN)
+    guarded(s, join_solver, FIRST_WALKS);
+  else
+    guarded(s, step == SHORTCUTS_WALK ? walk : start_solver, cost);
 }
-
-/* They open a task that its first search has left open. All formulas share theirs. */
-static uint32_t shares(const struct activity_slice *slice) {
-  const struct job_nets *nets = slice->sched->nets;
-  const struct option_value *allowed = &nets->plan->o->value[OPTION_SHORTCUTS];
-  const struct shortcuts *s = shortcuts_of(slice);
-  if (slice->phase != ACTIVITY_OPENING)
-    return s != NULL && may_go_on(s, 0) ? activity_all_shares(nets->tasks) : 0;
-  if (!(net_plan_shortcuts(nets->plan, &nets->plan->task[slice->task]) &
-        (unsigned)slice->argument))
-    return 0;
-  if (slice->argument == SHORTCUTS_OF_FORMULAS)
-    return of_subject(slice) == NULL &&
-           (!allowed->given ||
-            (allowed->number & (OPTIONS_WALKS | OPTIONS_INVARIANTS | OPTIONS_EQUATION)));
-  return slice->argument == SHORTCUTS_OF_QUERIES ? nets->plan->queries.known->n_open > 0
-                                                 : !nets->tasks->at[slice->task].is_done;
-}
-
-static uint64_t run_walks(const struct activity_slice *slice) {
-  if (slice->phase == ACTIVITY_OPENING) {
-    open_shortcuts(slice->sched->nets, slice->task, (enum shortcuts_subject)slice->argument);
-    return 0;
-  }
-  guarded(shortcuts_of(slice), walk, slice->cost);
-  return slice->cost;
-}
-
-static uint64_t run_solver(const struct activity_slice *slice) {
-  struct shortcuts *s = shortcuts_of(slice);
-  if (s->is_solving || slice->cost < SOLVER_GROWTH * s->solver_cost)
-    return 0;
-  guarded(s, start_solver, slice->cost);
-  return slice->cost;
-}
-
-static void join(const struct activity_slice *slice) {
-  if (shortcuts_of(slice) != NULL)
-    guarded(shortcuts_of(slice), join_solver, FIRST_WALKS);
-}
-
-const struct activity activity_walks = {.shares = shares, .run = run_walks};
-const struct activity activity_solver = {.shares = shares, .run = run_solver, .join = join};

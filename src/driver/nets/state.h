@@ -1,4 +1,4 @@
-/* state.h - what shortcuts.c shares with the files that it uses. */
+/* state.h - the shortcuts of a net for one subject, and the functions that work on them. */
 #ifndef CAIRN_DRIVER_NETS_STATE_H
 #define CAIRN_DRIVER_NETS_STATE_H
 
@@ -61,6 +61,16 @@ static inline bool shortcuts_have_queries(const struct shortcuts *s) {
 static inline bool shortcuts_have_verdict(const struct shortcuts *s) {
   return s->subject == SHORTCUTS_OF_VERDICT;
 }
+
+/* shortcuts.c. If memory runs out in these, the shortcuts are removed from the list. */
+
+enum shortcuts_step { SHORTCUTS_WALK, SHORTCUTS_START_SOLVER, SHORTCUTS_JOIN };
+
+/* Adds shortcuts to the list of the net, and gives them their first round. */
+void shortcuts_open(struct job_nets *, uint32_t task, enum shortcuts_subject);
+bool shortcuts_have_work(const struct shortcuts *);
+/* SHORTCUTS_JOIN waits for a solver that was started, and ignores the cost. */
+void shortcuts_work(struct shortcuts *, enum shortcuts_step, uint64_t cost);
 
 /* audits.c. If a test fails, the technique is switched off, and its answers are withdrawn. */
 

@@ -2,8 +2,20 @@
 #include "driver/schedule/activity.h"
 
 #include "driver/plan/net_plan.h"
+#include "driver/vacuity/vacuity.h"
 
 enum { FROM_START = ACTIVITY_OPENING | ACTIVITY_ROUND };
+
+static uint32_t vacuity_shares(const struct activity_slice *s) {
+  return s->task == 0 ? activity_all_shares(s->tasks) : 0;
+}
+
+static uint64_t run_vacuity(const struct activity_slice *s) {
+  vacuity_test(s->sched->sets, s->cost, s->sched->vacuity);
+  return ACTIVITY_ENDED;
+}
+
+static const struct activity activity_vacuity = {.shares = vacuity_shares, .run = run_vacuity};
 
 const struct activity_row activities[] = {
     /* Either engine may be the better by far, so they get equal time. */

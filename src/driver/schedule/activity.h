@@ -86,9 +86,8 @@ struct activity_row {
 extern const struct activity_row activities[];
 
 extern const struct activity activity_plain, activity_probe, activity_clock_probe,
-    activity_short_probes, activity_spare_probes, activity_turn, activity_vacuity;
-extern const struct activity activity_symbolic, activity_answers, activity_solver,
-    activity_walks;
+    activity_short_probes, activity_spare_probes, activity_turn, activity_symbolic,
+    activity_answers, activity_solver, activity_walks;
 
 /* True if the task's probe cannot be nested, and runs between its first and its main search. */
 bool probes_come_first(const struct plan *, uint32_t task);

@@ -122,7 +122,7 @@ static void run_restarts(struct bounded *b) {
     b->bounds = (struct attempt_bounds){.states = states, .cost = states * STATE_COST};
     if (b->restarts.cuts_last)
       b->bounds.cost = bits_min(b->bounds.cost, cost_left(b, opening) + 1);
-    a->search.pause.ticks = bounded_ticks(b->bounds.cost);
+    a->search.pause.ticks = attempt_ticks(b->bounds.cost);
     a->search.seed = seed + b->restarts.next++ * SEED_STEP;
     attempt_clear_result(a);
     job_run_search(&b->run);

@@ -42,13 +42,6 @@ static inline uint64_t bounded_work_to_exceed(uint64_t states,
   return seen > states ? 0 : states - seen + 1;
 }
 
-/* The ticks (calls of ts_batch.tick) after which an expansion has clearly taken more than this
- * cost. The steps between two ticks cost at least 2^16, and 256 ticks let any ordinary
- * expansion end. */
-static inline uint64_t bounded_ticks(uint64_t cost) {
-  return 256 + (cost >> 16);
-}
-
 /* The cost of opening one search among restarts. */
 uint64_t bounded_opening_cost(const struct ts_shape *);
 

@@ -150,7 +150,7 @@ static bool choose(const struct activity_slice *s, struct bounded *search) {
   search->run.request.stage = PLAN_FIRST;
   search->run.request.slot = s->slot;
   search->bounds = (struct attempt_bounds){
-      .cost = s->cost, .ticks = bounded_ticks(s->cost), .spares_memory = true};
+      .cost = s->cost, .ticks = attempt_ticks(s->cost), .spares_memory = true};
   return true;
 }
 

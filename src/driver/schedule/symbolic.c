@@ -167,7 +167,7 @@ static void work_in_sessions(struct scheduler *sched) {
 
 static void work_to_end(struct scheduler *sched) {
   const double began = clock_now();
-  if (session_is_forced("restore"))
+  if (sets_is_forced("restore"))
     work_in_sessions(sched);
   work_for(sched, UINT64_MAX);
   sched->costs->totals.search_seconds += clock_now() - began;
@@ -178,7 +178,7 @@ static void work_to_end(struct scheduler *sched) {
 
 /* From PAUSED or BESIDE, to BESIDE. Tests may make the job wait for the engine instead. */
 static void go_on_beside(struct scheduler *sched) {
-  if (session_is_forced("first") && !session_is_forced("last")) {
+  if (sets_is_forced("first") && !sets_is_forced("last")) {
     work_for(sched, UINT64_MAX);
     return;
   }
@@ -283,7 +283,7 @@ static void borrow_cores(struct scheduler *sched) {
   const uint64_t own = sets.work - timing->returned_at;
   const uint64_t lent = timing->lent < EARLY_LENT ? EARLY_FACTOR * own : own / LATE_PART;
   if (symbolic_wanted_cores(sched->sets->engine) <= sched->cores.racers ||
-      !leads_by(sched->reporter, &sets, FAR_BITS) || session_is_forced("last")) {
+      !leads_by(sched->reporter, &sets, FAR_BITS) || sets_is_forced("last")) {
     timing->returned_at = sets.work;
   } else if (lent >= scale_threshold(LENT_WORK)) {
     timing->lent += lent;
@@ -362,7 +362,7 @@ static void update(struct scheduler *sched) {
     if (!has_own_core(sched->plan))
       work_for(sched, scale_threshold(EARLY_SLICE));
   }
-  if (sched->sets->state == SETS_BESIDE && !session_is_forced("last")) {
+  if (sched->sets->state == SETS_BESIDE && !sets_is_forced("last")) {
     if (sched->cpu.threads.measures_path && sched->tasks->leader != NULL)
       let_racers_catch_up(sched);
     if (symbolic_has_paused(sched->sets->engine))

@@ -5,23 +5,15 @@
 #include "driver/attempt/widen.h"
 #include "driver/observe/queries.h"
 #include "driver/plan/plan.h"
-#include "driver/plan/threads.h"
 #include "driver/symbolic/state.h"
 
-#include "base/bits.h"
 #include "base/clock.h"
 #include "base/hash_chain.h"
 #include "net/conditions.h"
 #include "net/decide/ctl.h"
-#include "ts/product/invariant.h"
 #include "ts/stepper.h"
 
 #include <assert.h>
-#include <stdlib.h>
-#include <string.h>
-
-static const double PROGRESS_SECONDS = 0.05, JUGGLING_SECONDS = 0.0002;
-enum { RESERVE_PART = 16 }; /* of the budget, for confirming and auditing the answers */
 
 /* ---- questions about a net ---- */
 
@@ -218,14 +210,9 @@ static bool has_variables(const struct ts_shape *shape, const struct claim *clai
   return changes;
 }
 
-/* A claim with cycles could be violated by an atomic sequence that never ends. */
-bool session_is_invariant(const struct ts_shape *shape, const struct claim *claim) {
-  return !claim->has_cycles && invariant_is(shape, claim);
-}
-
 /* True if the engine can check the claim, as an invariant or as a plain automaton. */
 static bool can_check(const struct ts_shape *shape, const struct claim *claim) {
-  if (session_is_invariant(shape, claim))
+  if (sets_is_invariant(shape, claim))
     return true;
   const bool has_transient_states = claim->first_transient != 0;
   return claim->goal == NULL && !has_transient_states && !has_variables(shape, claim);
@@ -300,7 +287,7 @@ static bool may_abstract(const struct plan *plan) {
 /* The variant has the reductions that all its tasks allow without admitting more runs. */
 static struct variant_key key_of(const struct job_sets *sets) {
   const struct variant_key first = sets->variants->first.key;
-  struct variant_key key = {.reductions = SESSION_REDUCTIONS,
+  struct variant_key key = {.reductions = SETS_REDUCTIONS,
                             .layout_size = sets->settings->layout_size};
   for (uint32_t i = 0; i < sets->plan->n_tasks; i++)
     if (session_may_answer(sets->tasks, i))
@@ -317,40 +304,9 @@ static struct variant_key key_of(const struct job_sets *sets) {
                                                                                     : key;
 }
 
-bool session_is_forced(const char *word) {
-  const char *words = getenv("CAIRN_SYMBOLIC");
-  return words != NULL && strstr(words, word) != NULL;
-}
-
 bool session_has_answers(const struct job_sets *sets) {
   return sets->state == SETS_BESIDE && symbolic_has_answers(sets->engine) &&
-         !session_is_forced("last");
-}
-
-/* As `winner` in struct symbolic_options. */
-static uint32_t forced_winner(void) {
-  static const char *const words[] = {"winner=0", "winner=1", "winner=2",
-                                      "winner=3", "winner=4", "winner=coarse"};
-  for (uint32_t i = 0; i < sizeof words / sizeof *words; i++)
-    if (session_is_forced(words[i]))
-      return 1 + i;
-  return 0;
-}
-
-struct symbolic_options session_options(const struct plan *plan, const struct loaded *l) {
-  const uint64_t left = budget_left(plan->loaded->budget);
-  return (struct symbolic_options){.collects_always = session_is_forced("collect"),
-                                   .reorders_always = session_is_forced("reorder"),
-                                   .is_eager = session_is_forced("eager"),
-                                   .guides_always = session_is_forced("guide"),
-                                   .forces_ranges = session_is_forced("ranges"),
-                                   .forces_sets = session_is_forced("sets"),
-                                   .skips_rings = session_is_forced("retrace"),
-                                   .is_crowded = session_is_forced("crowd"),
-                                   .winner = forced_winner(),
-                                   .is_inline = plan->sets_are_inline,
-                                   .max_bytes = left - left / RESERVE_PART,
-                                   .stack_bytes = threads_stack_bytes(l)};
+         !sets_is_forced("last");
 }
 
 /* The automaton is that of the attempt that will get the lasso. */
@@ -360,7 +316,7 @@ static void add_claim(const struct plan *plan, struct session *s, uint32_t task)
   struct net_query *query = t->formula;
   struct symbolic_question q = {.kind = SYMBOLIC_INVARIANT,
                                 .claim = &l->ts->shape->claim[t->claim]};
-  if (query != NULL || !session_is_invariant(l->ts->shape, q.claim))
+  if (query != NULL || !sets_is_invariant(l->ts->shape, q.claim))
     q = (struct symbolic_question){
         .kind = SYMBOLIC_CLAIM,
         .claim = plan_claim_for(plan, t, l, plan_methods(plan, t, 0).engine),
@@ -411,7 +367,7 @@ static void add_questions(struct job_sets *sets, struct session *s) {
 static void offer_snapshots(struct job_sets *sets, struct session *s) {
   const struct variant_key *key = &s->variant->key;
   const struct ir_model *model = s->variant->loaded->model;
-  s->options.saves_always = session_is_forced("restore");
+  s->options.saves_always = sets_is_forced("restore");
   s->options.saves = sets->checkpoint->write != NULL || s->options.saves_always;
   s->writes_checkpoints = sets->checkpoint->write != NULL && !s->options.is_tentative &&
                           !checkpoint_is_pending(sets->checkpoint) && !stop_is_due(sets->stop);
@@ -438,7 +394,7 @@ static bool open_engine(struct job_sets *sets) {
     v->profile = profile_open(l->ts->shape, l->budget, plan->o->value[OPTION_PROFILE].given);
   if (sets->saved.ignores_units)
     l->ts->stepper = net_stepper(loaded_net(l), false);
-  s->options = session_options(plan, l);
+  s->options = sets_options(plan, l);
   s->options.errors_are_limits = loaded_net(l) != NULL &&
                                  !plan->o->value[OPTION_TOKEN_BITS].given &&
                                  loaded_net(l)->counter_bits < WIDEN_MAX_BITS;
@@ -497,61 +453,17 @@ void session_checkpoint(struct job_sets *sets) {
   checkpoint_write_job(sets->checkpoint, sets->plan->loaded->ts->shape);
 }
 
-static bool is_checkpoint_due(const struct job_sets *sets) {
-  return sets->session->writes_checkpoints && !stop_is_due(sets->stop) &&
-         clock_now() >= sets->checkpoint->last + sets->plan->search.checkpoint.seconds;
-}
-
-/* ---- waiting for an engine ---- */
-
-struct waiting {
-  struct reporter *reporter; /* which shows the engine */
-  struct job_sets *sets;     /* NULL unless it is that of the session */
-  double deadline;           /* or 0 */
-  uint64_t random;           /* for juggle() */
-};
-
-static bool goes_on(void *waiting) {
-  const struct waiting *w = waiting;
-  struct reporter *reporter = w->reporter;
-  if (w->sets != NULL && w->sets->tasks->leader == NULL)
-    reporter->shown = symbolic_progress(reporter->engine);
-  reporter_update_now(reporter);
-  if (w->sets != NULL && is_checkpoint_due(w->sets))
-    session_checkpoint(w->sets);
-  return !stop_is_due(reporter->stop) && (w->deadline == 0 || clock_now() <= w->deadline);
-}
-
-/* For tests: gives the engine any number of the cores that it could use. */
-static bool juggle(void *waiting) {
-  struct waiting *w = waiting;
-  struct symbolic *engine = w->reporter->engine;
-  const uint32_t wanted = symbolic_wanted_cores(engine),
-                 n = w->reporter->tasks->plan->threads.n;
-  const uint64_t others = bits_next_random(&w->random) % (wanted < n ? wanted : n);
-  const struct symbolic_cpu cpu = symbolic_cpu(engine);
-  assert(cpu.busiest >= 0 && cpu.busiest <= cpu.all);
-  (void)cpu;
-  symbolic_set_cores(engine, 1 + (uint32_t)others);
-  return goes_on(w);
-}
-
-static void wait_for(struct symbolic *engine, struct waiting w) {
-  struct symbolic *const outer = w.reporter->engine;
-  w.reporter->engine = engine;
-  w.random = w.reporter->costs->cost;
-  if (session_is_forced("juggle"))
-    symbolic_wait(engine, JUGGLING_SECONDS, juggle, &w);
-  else
-    symbolic_wait(engine, PROGRESS_SECONDS, goes_on, &w);
-  w.reporter->engine = outer;
+static bool goes_on(void *context) {
+  struct job_sets *sets = context;
+  if (sets->tasks->leader == NULL)
+    sets->reporter->shown = symbolic_progress(sets->engine);
+  reporter_update_now(sets->reporter);
+  if (sets->session->writes_checkpoints && !stop_is_due(sets->stop) &&
+      clock_now() >= sets->checkpoint->last + sets->plan->search.checkpoint.seconds)
+    session_checkpoint(sets);
+  return !stop_is_due(sets->stop);
 }
 
 void session_wait(struct job_sets *sets) {
-  wait_for(sets->engine, (struct waiting){.reporter = sets->reporter, .sets = sets});
-}
-
-void session_wait_for_other(struct reporter *reporter, struct symbolic *engine,
-                            double deadline) {
-  wait_for(engine, (struct waiting){.reporter = reporter, .deadline = deadline});
+  sets_wait(sets->reporter, sets->engine, goes_on, sets);
 }

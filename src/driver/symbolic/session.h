@@ -2,13 +2,9 @@
 #ifndef CAIRN_DRIVER_SYMBOLIC_SESSION_H
 #define CAIRN_DRIVER_SYMBOLIC_SESSION_H
 
+#include "driver/job/sets.h"
 #include "driver/symbolic/state.h"
 
-/* The reductions that keep their meaning for sets of states. */
-enum { SESSION_REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN };
-
-/* True if the claim is asked as SYMBOLIC_INVARIANT. */
-bool session_is_invariant(const struct ts_shape *, const struct claim *);
 /* True if the engine can answer the task, and that is open or has run out of memory. */
 bool session_may_answer(const struct job_tasks *, uint32_t task);
 /* True if it can answer some task, or some query that the searches have left open. */
@@ -30,15 +26,7 @@ void session_close(struct job_sets *);
 void session_drop_snapshots(struct job_sets *);
 /* Under --engine symbolic with --checkpoint, writes that file. */
 void session_checkpoint(struct job_sets *);
-/* The options that all runs of the engine share. */
-struct symbolic_options session_options(const struct plan *, const struct loaded *);
 /* Waits until the engine pauses, shows its progress, and stops it when the job must stop. */
 void session_wait(struct job_sets *);
-/* Likewise for a run outside the session, which also stops at the deadline unless that is 0. */
-void session_wait_for_other(struct reporter *, struct symbolic *, double deadline);
-
-/* True if CAIRN_SYMBOLIC has this word, by which a test forces a path that otherwise depends on
- * the model's size or on timing. tests/README.md lists the words. */
-bool session_is_forced(const char *word);
 
 #endif

@@ -1,4 +1,4 @@
-/* conditions.c - the search for the conditions of verified properties. See conditions.h.
+/* conditions.c - the search for the conditions of verified properties. See vacuity.h.
  *
  * The searches for the properties cannot tell whether a condition is ever true: a claim follows
  * only some runs, and reductions preserve only what it observes. So the model is loaded again
@@ -10,14 +10,13 @@
  * complete search without an error shows that a condition is never true. That is a proof, so it
  * is audited and judged by search/gate.h.
  */
-#include "driver/vacuity/conditions.h"
+#include "driver/vacuity/vacuity.h"
 
+#include "driver/job/sets.h"
 #include "driver/job/state.h"
 #include "driver/methods/reductions.h"
 #include "driver/plan/scale.h"
 #include "driver/plan/threads.h"
-#include "driver/schedule/bounded.h"
-#include "driver/symbolic/session.h"
 
 #include "search/frontier/frontier.h"
 #include "ts/check/audit.h"
@@ -223,7 +222,7 @@ static bool search(struct tests *t, struct search_options options) {
   options.store = (struct search_store_options){.kind = store_kinds[0], .migrates = true};
   options.limit.seconds = stop_seconds_left(&t->job->stop);
   options.pause = (struct search_pause_options){
-      .call = is_affordable, .context = t, .ticks = bounded_ticks(t->cost_left)};
+      .call = is_affordable, .context = t, .ticks = attempt_ticks(t->cost_left)};
   options.as_found = true;
   options.reduce.is_audited =
       is_audited(t) && (t->model.reductions != 0 || options.reduce.kind != NULL);
@@ -343,7 +342,7 @@ static bool search_sets(struct tests *t, const struct attempt *a) {
   unload(t);
   if (!load(t, a->variant->key.reductions & ~job->settings.distrusted, false))
     return false;
-  struct symbolic_options options = session_options(job->plan, &t->model);
+  struct symbolic_options options = sets_options(job->plan, &t->model);
   options.question = open;
   options.is_audited = is_audited(t);
   options.abstracts = a->outcome.abstracted != NULL;
@@ -360,10 +359,8 @@ static bool search_sets(struct tests *t, const struct attempt *a) {
     return false;
   const struct symbolic_report *r = symbolic_report(s);
   const uint64_t work = t->cost_left / SYMBOLIC_WORK_COST * SETS_FACTOR;
-  while (r->end == SYMBOLIC_RUNNING && r->work < work) {
-    symbolic_start(s, work - r->work, true);
-    session_wait_for_other(&job->reporter, s, 0);
-  }
+  while (r->end == SYMBOLIC_RUNNING && r->work < work)
+    sets_work(&job->reporter, s, work - r->work, 0);
   bool is_complete = r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;
   const struct symbolic_report *proof = r;
   for (uint32_t i = 1; i < options.n_questions && is_complete; i++) {
@@ -407,8 +404,9 @@ static bool test_all(struct tests *t, const struct conditions_client *client) {
 }
 
 /* The author's C code is not run more often than the verdict needs. */
-bool conditions_test(struct job *job, const struct job_sets *sets, struct outcome_vacuity *out,
-                     uint64_t cost, const struct conditions_client *client) {
+bool conditions_test(const struct job_sets *sets, struct outcome_vacuity *out, uint64_t cost,
+                     const struct conditions_client *client) {
+  struct job *job = sets->job;
   const struct loaded *l = job->plan->loaded;
   if (loaded_runs_c(l) || ts_notes(l->ts->shape)->claim_start != 0 || stop_is_due(&job->stop) ||
       job->audit.has_disagreement)

@@ -1,12 +1,11 @@
-/* vacuity.c - the activity that looks for the four reasons why a pass can be vacuous.
+/* vacuity.c - looks for the four reasons why a pass can be vacuous.
  *
  * Labels at which no process can be are known from the front end, and assertions that are never
  * executed from the search for safety. Whether the initial state decides a claim takes one
- * evaluation. Only the conditions of formulas and invariants need a search (conditions.h), and
+ * evaluation. Only the conditions of formulas and invariants need a search (conditions.c), and
  * only if none of the other reasons applies to their property.
  */
-#include "driver/schedule/activity.h"
-#include "driver/vacuity/conditions.h"
+#include "driver/vacuity/vacuity.h"
 
 #include "lang/conditions.h"
 #include "ts/product/claim_steps.h"
@@ -16,7 +15,7 @@
 #include <string.h>
 
 struct findings {
-  const struct scheduler *sched;
+  const struct job_sets *sets;
   const struct job_tasks *tasks;
   struct loaded *l;
   struct outcome_vacuity *out;
@@ -219,24 +218,21 @@ static void find_all(struct findings *f) {
   f->asks = ARENA_ARRAY(f->l->arena, f->tasks->plan->n_tasks, bool);
   for (uint32_t i = 0; i < f->tasks->plan->n_tasks; i++)
     asks |= f->asks[i] = examine(f, i);
-  if (asks && !conditions_test(f->sched->job, f->sched->sets, f->out, f->cost,
+  if (asks && !conditions_test(f->sets, f->out, f->cost,
                                &(struct conditions_client){f, is_wanted, add_condition}))
     f->out->is_complete = false;
 }
 
-/* Changes no verdict unless an audit fails, and leaves out what it lacks time or memory for.
- * The findings are in the model's arena, and name their property by its task. */
-static uint64_t run(const struct activity_slice *s) {
-  const struct job_tasks *tasks = s->tasks;
+void vacuity_test(const struct job_sets *sets, uint64_t cost, struct outcome_vacuity *out) {
+  const struct job_tasks *tasks = sets->tasks;
   const struct options *o = tasks->plan->o;
-  struct outcome_vacuity *out = s->sched->vacuity;
   struct findings f = {
-      .sched = s->sched, .tasks = tasks, .l = tasks->plan->loaded, .out = out, .cost = s->cost};
+      .sets = sets, .tasks = tasks, .l = tasks->plan->loaded, .out = out, .cost = cost};
   jmp_buf out_of_memory;
   *out = (struct outcome_vacuity){.fails = o->value[OPTION_FAIL_VACUOUS].given};
   if (o->is_for_spin || tasks->plan->queries.n > 0 ||
       (o->value[OPTION_WARN].number & OPTIONS_WARN_NO_VACUITY))
-    return ACTIVITY_ENDED;
+    return;
   out->is_complete = true;
   if (setjmp(out_of_memory) == 0) {
     arena_guard(tasks->plan->loaded->arena, &out_of_memory);
@@ -252,11 +248,4 @@ static uint64_t run(const struct activity_slice *s) {
     fputs("note: " OUTCOME_VACUITY_CUT "\n", o->messages);
   else if (out->fails && !out->is_complete)
     fputs("note: --fail-vacuous could not test every condition in every state\n", o->messages);
-  return ACTIVITY_ENDED;
 }
-
-static uint32_t shares(const struct activity_slice *s) {
-  return s->task == 0 ? activity_all_shares(s->tasks) : 0;
-}
-
-const struct activity activity_vacuity = {.shares = shares, .run = run};
