@@ -54,7 +54,7 @@ static void compare(const struct job *job, const struct cluster_identity *own,
 /* Copies the settings of rank 0 from the command, and opens the same attempt as it does. */
 static void open_attempt(struct job *job, const struct cluster_command *command,
                          struct cluster_failure *failure) {
-  struct job_task *task = &job->tasks.at[command->task];
+  const struct job_task *task = &job->tasks.at[command->task];
   const struct job_request request = {.task = command->task,
                                       .stage = (enum plan_stage)command->stage,
                                       .role = ATTEMPT_FOLLOWING,
@@ -66,8 +66,8 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
   job->settings.skips_tree = command->skips_tree;
   job->settings.distrusted = command->distrusted;
   job->checkpoint->is_resumed = !command->resumes;
-  task->effort.has_cycle = command->has_cycle;
-  task->failure = NULL;
+  tasks_effort(&job->tasks, command->task)->has_cycle = command->has_cycle;
+  tasks_set_failure(&job->tasks, command->task, NULL);
   if (command->retires_first)
     variants_retire(&job->variants, &job->variants.first);
   struct attempt *a = job_begin(job, &request, &command->key);

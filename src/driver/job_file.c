@@ -128,7 +128,7 @@ static void serialize_effort(struct job *job, struct saved *saved, struct sink *
   struct record effort = *RECORD(effort_fields, 48);
   effort.n -= sink_is_reading(sink) ? 0 : 2;
   for (uint32_t i = 0; i < job->plan->n_saved; i++)
-    record_serialize(&effort, &job->tasks.at[i].effort, sink);
+    record_serialize(&effort, tasks_effort(&job->tasks, i), sink);
 }
 
 struct effort_writing {
@@ -240,8 +240,8 @@ static uint64_t group_of(const struct attempt *a) {
 }
 
 /* Writes what identifies a search; take_search() reads it. */
-static void put_search(const struct plan *plan, const struct attempt *a, struct sink *sink) {
-  sink_put_number(sink, (uint64_t)(a->task - plan->task));
+static void put_search(const struct attempt *a, struct sink *sink) {
+  sink_put_number(sink, attempt_task(a));
   sink_put_number(sink, a->stage);
   sink_put_number(sink, a->search.parallel.partitions);
 }
@@ -266,7 +266,7 @@ void job_file_put(void *context, struct sink *sink) {
   assert(job->tasks.leader == NULL ||
          job->tasks.leader->task < job->plan->task + job->plan->n_saved);
   for (uint32_t i = 0; i < job->plan->n_saved; i++)
-    job->tasks.at[i].effort.paths =
+    tasks_effort(&job->tasks, i)->paths =
         job->tasks.at[i].is_done ? job->tasks.at[i].attempt->paths.n : 0;
   put_effort(sets, sink);
   for (uint32_t rank = 0; rank < job->tasks.n_done; rank++)
@@ -275,7 +275,7 @@ void job_file_put(void *context, struct sink *sink) {
       if (!is_saved(&job->tasks.at[i]) || job->tasks.at[i].rank != rank)
         continue;
       sink_put_number(sink, ENTRY_RESULT);
-      put_search(job->plan, a, sink);
+      put_search(a, sink);
       serialize_key(&a->variant->key, sink);
       sink_put_number(sink, group_of(a));
       serialize_result(a, sink);
@@ -283,7 +283,7 @@ void job_file_put(void *context, struct sink *sink) {
     }
   sink_put_number(sink, job->tasks.leader != NULL ? ENTRY_LEADER : ENTRY_END);
   if (job->tasks.leader != NULL)
-    put_search(job->plan, job->tasks.leader, sink);
+    put_search(job->tasks.leader, sink);
 }
 
 static struct job_request take_search(const struct job *job, struct sink *sink) {
@@ -353,7 +353,7 @@ static bool is_confirmed(struct job *job, struct attempt *a, bool has_audits) {
 /* Restores one complete search as the answer to its task, or leaves that to a new search. */
 static bool take_result(struct job *job, struct sink *sink, bool has_audits) {
   const struct job_request request = take_search(job, sink);
-  struct job_effort *effort = &job->tasks.at[request.task].effort;
+  struct job_effort *effort = tasks_effort(&job->tasks, request.task);
   struct variant_key key = {0};
   struct ts_paths paths = {0};
   serialize_key(&key, sink);

@@ -25,20 +25,20 @@ static void lead_or_fall_back(struct scheduler *sched, uint32_t task, double sec
   schedule_lead(sched, task, seconds);
   if (sched->tasks->at[task].failure != NULL && !is_resumed && !settings->leads_alone &&
       !stop_is_due(sched->stop)) {
-    sched->tasks->at[task].failure = NULL;
+    tasks_set_failure(sched->tasks, task, NULL);
     settings->leads_alone = true;
     schedule_lead(sched, task, seconds);
   }
   if (sched->tasks->at[task].failure == NULL || !tasks_reduces(sched->tasks, task) ||
       is_resumed)
     return;
-  sched->tasks->at[task].failure = NULL;
+  tasks_set_failure(sched->tasks, task, NULL);
   sched->stop->ended_by = stop_reason(sched->stop);
   if (!sched->stop->is_refused && sched->stop->ended_by == SEARCH_NO_LIMIT) {
     restart_without_reductions(sched->job);
     schedule_lead(sched, task, seconds);
   } else if (sched->checkpoint->write != NULL) {
-    sched->tasks->at[task].effort.first = 0;
+    tasks_effort(sched->tasks, task)->first = 0;
     plain_search_first(sched, task, NULL);
   }
 }
@@ -100,10 +100,10 @@ static const char *why_undivided(const struct scheduler *sched, uint32_t task) {
 
 static void resume_search(struct scheduler *sched, uint32_t task, enum plan_stage stage) {
   const char *why = why_undivided(sched, task);
-  why = why != NULL ? why : resume_compare(sched->checkpoint, sched->plan);
+  why = why != NULL ? why : resume_compare(sched->job->checkpoint, sched->plan);
   const struct options *o = sched->plan->o;
   if (stage == PLAN_MAIN)
-    sched->tasks->at[task].partitions = sched->checkpoint->partitions;
+    tasks_set_partitions(sched->tasks, task, sched->checkpoint->partitions);
   if (why == NULL && options_are_symbolic(o) && !o->value[OPTION_QUIET].given)
     fputs("note: resuming the explicit search of a property that was not decided on sets\n",
           o->messages);
@@ -123,9 +123,9 @@ static bool is_left_to_sets(const struct scheduler *sched, uint32_t task) {
 
 static void resume_without_search(struct scheduler *sched, bool has_search) {
   const struct sink *sink = sched->checkpoint->sink;
-  const char *why = resume_compare(sched->checkpoint, sched->plan);
+  const char *why = resume_compare(sched->job->checkpoint, sched->plan);
   if (why == NULL)
-    checkpoint_skip_search(sched->checkpoint, has_search);
+    checkpoint_skip_search(sched->job->checkpoint, has_search);
   if (why != NULL || !sink_is_ok(sink))
     job_refuse(sched->job, why != NULL ? why : sink_why(sink));
 }
@@ -134,10 +134,10 @@ static void resume_without_search(struct scheduler *sched, bool has_search) {
 static void resume(struct scheduler *sched) {
   uint32_t task;
   enum plan_stage stage;
-  if (checkpoint_drop_outdated(sched->checkpoint, sched->plan->loaded)) {
+  if (checkpoint_drop_outdated(sched->job->checkpoint, sched->plan->loaded)) {
     const struct sink *sink = sched->checkpoint->sink;
     const char *why =
-        sink_is_ok(sink) ? resume_compare(sched->checkpoint, sched->plan) : sink_why(sink);
+        sink_is_ok(sink) ? resume_compare(sched->job->checkpoint, sched->plan) : sink_why(sink);
     if (why != NULL)
       job_refuse(sched->job, why);
   } else if (job_file_take(sched->job, sched->sets, &task, &stage)) {
@@ -157,8 +157,8 @@ static void resume(struct scheduler *sched) {
 bool runner_run(struct scheduler *sched) {
   job_open(sched->job);
   cpu_open(&sched->cpu);
-  sched->checkpoint->put_job = job_file_put;
-  sched->checkpoint->context = sched->sets;
+  sched->job->checkpoint->put_job = job_file_put;
+  sched->job->checkpoint->context = sched->sets;
   if (sched->checkpoint->resume != NULL)
     resume(sched);
   if (job_file_omits_last(sched->job) && !sched->plan->o->value[OPTION_QUIET].given)

@@ -51,11 +51,11 @@ static unsigned reductions_of(const struct attempt *a) {
 }
 
 /* A shared task was answered by the search of another. */
-static void answer_all(struct summary *s, struct job *job, const struct job_sets *sets) {
+static void answer_all(struct summary *s, const struct job *job, const struct job_sets *sets) {
   const struct plan *plan = job->plan;
   s->answer = ARENA_ARRAY(plan->loaded->arena, plan->n_tasks, struct outcome_claim);
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
-    struct job_task *task = &job->tasks.at[i];
+    const struct job_task *task = &job->tasks.at[i];
     struct attempt *a = task->attempt;
     if (!is_reported(&job->tasks, i))
       continue;
@@ -324,7 +324,7 @@ static const struct outcome *find_unfinished(const struct job *job,
 }
 
 /* True if --reduce auto would add a reduction to the search. */
-static bool could_reduce(struct job *job, const struct attempt *a) {
+static bool could_reduce(const struct job *job, const struct attempt *a) {
   if (job->plan->is_automatic || job->plan->queries.n > 0)
     return false;
   const struct stages_reductions r = stages_reductions(job->plan, a->task);
@@ -332,7 +332,7 @@ static bool could_reduce(struct job *job, const struct attempt *a) {
 }
 
 void summary_make(struct summary *s, struct job *job, const struct job_sets *sets) {
-  struct plan *plan = job->plan;
+  const struct plan *plan = job->plan;
   const struct checkpoint *c = job->checkpoint;
   answer_all(s, job, sets);
   s->shown = choose_shown(s, &job->tasks);

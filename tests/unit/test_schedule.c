@@ -26,6 +26,7 @@ static struct scene {
   double deadline;
   char slices[ROWS][80]; /* by row: their costs, with a "j" for each join */
   struct scheduler *sched;
+  struct job_task *task;
 } scene;
 
 static uint32_t shares(const struct activity_slice *s) {
@@ -93,6 +94,8 @@ STUB(bool stages_may_probe(const struct plan *p, const struct plan_task *t), fal
 STUB(bool stages_may_use_sets(const struct plan *p), false)
 STUB(bool plan_needs_components(const struct plan *p, const struct plan_task *t), false)
 STUB(size_t threads_stack_bytes(const struct loaded *l), 0)
+STUB(struct job_effort *tasks_effort(struct job_tasks *j, uint32_t task),
+     &scene.task[task].effort)
 STUB(void attempt_clear_result(struct attempt *a), )
 
 bool job_run_begin(struct job *job, struct job_run *run) {
@@ -149,6 +152,7 @@ static void play(struct scene s) {
                             .sets = &sets};
   scene = s;
   scene.sched = &sched;
+  scene.task = task;
   schedule_open(&sched);
   schedule_lead(&sched, 0, 0);
   schedule_finish(&sched);

@@ -82,7 +82,7 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->numbered.outcome = &a->outcome;
   a->numbered.replay = &a->replay;
   a->numbered.ts = a->system.base;
-  a->numbered.task = (uint32_t)(a->task - a->plan->task);
+  a->numbered.task = attempt_task(a);
   numbered_attach(&a->numbered, &a->search);
   a->search.trails.of_errors &= !is_for_goal(a);
   *refusal = methods_measure(&a->plan->methods, a->plan->o, l, a->system.ts, &a->search);

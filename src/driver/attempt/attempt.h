@@ -43,7 +43,6 @@ struct attempt {
    * The attempt owns it. */
   struct budget *view;
   struct division division; /* under --mpi */
-  bool wants_more_ranks;    /* the scheduler has abandoned it for that reason */
   bool is_repeated;         /* it has run out of memory, and another may get further */
   bool drops_fairness;      /* the search ignores --fairness */
   bool uses_closure;        /* it runs the stutter closure of the claim (ts/claim.h) */
@@ -106,6 +105,10 @@ void attempt_search_on_ranks(struct ranks *, struct division, struct attempt *,
  * model without reductions, and is inconclusive if that does not replay there. False if memory
  * ran out; the attempt then has no counterexample. */
 bool attempt_judge(struct attempt *);
+/* The number of its task in the plan. */
+static inline uint32_t attempt_task(const struct attempt *a) {
+  return (uint32_t)(a->task - a->plan->task);
+}
 /* The reductions on whose facts the attempt relies (enum ts_reduction). REDUCE_POR stands for
  * any that skips events. */
 static inline unsigned attempt_assumptions(const struct attempt *a) {

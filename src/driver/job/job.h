@@ -20,6 +20,7 @@ struct job_request {
   bool is_optional;  /* the task is not affected if it cannot begin */
   double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
+  bool wants_more_ranks; /* the pause callback has abandoned the search for that reason */
   /* job_run_begin() sets these two. A restored search has the partitions of its checkpoint, and
    * one in another rank the division of rank 0 (cluster/division.h). */
   uint32_t partitions, lenders;
@@ -29,7 +30,7 @@ struct job_request {
   bool is_short;                 /* likewise */
   /* Where the search is kept if its pause callback ends it; or NULL. One that is kept there
    * continues, if it can. */
-  struct attempt **slot;
+  struct attempt *const *slot;
 };
 
 /* What a search has done; all 0 after a failure. */

@@ -57,7 +57,7 @@ static bool show_progress(void *context, const struct search_stats *stats) {
   struct job *job = context;
   const struct attempt *a = job->tasks.active;
   if (a != NULL && a->role == ATTEMPT_LEADING)
-    job->reporter.shown = *stats;
+    job->costs.latest = *stats;
   if (a != NULL && (a->role == ATTEMPT_LEADING || a->stage == PLAN_MAIN)) {
     const struct claim *claim = plan_claim(job->plan, a->task);
     progress_search(&job->reporter.line,
@@ -134,7 +134,7 @@ static void note_sorted(void *context, const struct search_options *search, uint
   const struct options *o = job->plan->o;
   struct disk disk = search->disk;
   const bool has_files = disk_probe(&disk);
-  job->tasks.has_freed_memory = has_files;
+  job->costs.has_freed_memory = has_files;
   if (o->value[OPTION_QUIET].given)
     return;
   progress_end(&job->reporter.line);
@@ -190,7 +190,7 @@ bool job_allows_lossy(const struct job *job, const struct job_request *request) 
 uint64_t job_patience(const struct job *job, const struct job_request *request) {
   const struct job_task *task = &job->tasks.at[request->task];
   const bool may_give_up = request->partitions > 0 && job->plan->threads.is_automatic &&
-                           request->role == ATTEMPT_LEADING && !task->needs_all_ranks;
+                           request->role == ATTEMPT_LEADING && !task->effort.needs_all_ranks;
   return may_give_up ? task->effort.patience : 0;
 }
 

@@ -16,7 +16,8 @@ static const double COMPARING_PART = 0.25;
 
 bool job_vouch(struct job *job, struct attempt *a) {
   const bool stands = job_audit(job, a);
-  tasks_of(&job->tasks, a)->effort.is_unaudited = job->plan->o->value[OPTION_NO_AUDIT].given;
+  tasks_effort(&job->tasks, attempt_task(a))->is_unaudited =
+      job->plan->o->value[OPTION_NO_AUDIT].given;
   a->outcome.evidence = stands && !settings_distrust(&job->settings, a) ? GATE_AUDITED : 0u;
   return stands;
 }
@@ -48,7 +49,7 @@ static void publish(struct job *job, struct attempt *a) {
   const char *suffix = plan->mode.test_suffix;
   const bool writes = suffix != NULL ? !expect_violation(plan, a->task)
                                      : job->writes_trail || plan->o->value[OPTION_TRAIL].given;
-  const uint32_t number = (uint32_t)(a->task - plan->task) + 1;
+  const uint32_t number = attempt_task(a) + 1;
   if (!plan->o->is_for_spin && judge_is_of_system(a->outcome.system, &a->result.error))
     claim_end_blame(a->system.base, &a->result.error, a->n_merged > 0, plan->loaded->budget);
   else
@@ -127,11 +128,11 @@ static bool is_better(const struct attempt *a, const struct attempt *kept, bool 
 void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   assert(a == job->tasks.active);
   assert(a->suspended == NULL);
-  struct job_task *task = tasks_of(&job->tasks, a);
+  const struct job_task *task = tasks_of(&job->tasks, a);
   is_decisive &= !task->is_done;
   const bool is_cut = !is_decisive;
   if (is_decisive) {
-    tasks_discard(&job->tasks, (uint32_t)(task - job->tasks.at));
+    tasks_discard(&job->tasks, attempt_task(a));
     is_decisive = confirm(job, a);
   }
   tasks_deactivate(&job->tasks, a);
@@ -139,15 +140,7 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
     tasks_drop(&job->tasks, a);
     return;
   }
-  tasks_drop(&job->tasks, task->attempt);
-  task->attempt = a;
-  task->is_done = is_decisive;
-  task->rank = job->tasks.n_done;
-  if (is_decisive)
-    job->tasks.n_done++;
-  job->tasks.has_news |= is_decisive && a->outcome.verdict == OUTCOME_VIOLATED;
-  if (is_decisive && job->tasks.violation == NULL && attempt_has_error(a))
-    job->tasks.violation = a;
+  tasks_keep(&job->tasks, a, is_decisive);
   if (is_decisive && a->outcome.verdict == OUTCOME_VIOLATED &&
       job->plan->o->value[OPTION_FAIL_FAST].given)
     stop_fail_fast(&job->stop);
@@ -158,15 +151,13 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
 }
 
 void job_settle_errors(struct job *job) {
-  for (struct job_task *task = job->tasks.at; task < job->tasks.at + job->plan->n_tasks;
-       task++) {
-    struct attempt *a = task->attempt;
-    if (task->is_done || a == NULL || a->result.error.kind == SEARCH_NO_ERROR)
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
+    struct attempt *a = job->tasks.at[i].attempt;
+    if (job->tasks.at[i].is_done || a == NULL || a->result.error.kind == SEARCH_NO_ERROR)
       continue;
-    task->attempt = NULL;
     if (job->stop.ended_by != SEARCH_NO_LIMIT)
       a->result.limit = a->result.ended_by = job->stop.ended_by;
-    tasks_activate(&job->tasks, a);
+    tasks_activate(&job->tasks, tasks_take(&job->tasks, i));
     job_keep(job, a, true);
   }
 }

@@ -57,7 +57,7 @@ struct attempt *job_fail(struct job *job, const struct job_request *request, int
     return NULL;
   why = arena_printf(job->plan->loaded->arena, "%s", why);
   if (status == EXIT_INCONCLUSIVE)
-    job->tasks.at[request->task].failure = why;
+    tasks_set_failure(&job->tasks, request->task, why);
   else
     job_refuse(job, why);
   return NULL;

@@ -24,7 +24,7 @@
 static void divide_ranks(const struct job *job, struct job_request *request) {
   const struct plan *plan = job->plan;
   const bool is_saved = job->checkpoint->write != NULL;
-  if (!job->tasks.at[request->task].needs_all_ranks)
+  if (!job->tasks.at[request->task].effort.needs_all_ranks)
     request->lenders = division_lenders(plan->ranks, plan->threads.n, request->spare_cores);
   const uint32_t members = plan->ranks->n - request->lenders;
   const bool finds_cycles = plan_methods(plan, &plan->task[request->task], 2).engine != NULL;
@@ -62,7 +62,7 @@ static void divide(const struct job *job, struct job_request *request) {
 /* A resumed search keeps the riders with which it began, since they decide what it reduces. The
  * probes and the plain search of the leader's task share those that remain. */
 static uint64_t riders_of(struct job *job, const struct job_request *request) {
-  struct job_effort *effort = &job->tasks.at[request->task].effort;
+  struct job_effort *effort = tasks_effort(&job->tasks, request->task);
   if (request->role == ATTEMPT_LEADING && !checkpoint_is_pending(job->checkpoint))
     effort->riders = sharing_choose(&job->tasks, request->task, request->stage);
   if (request->role == ATTEMPT_LEADING)
@@ -121,7 +121,8 @@ static struct attempt *begin_shared(struct job *job, const struct job_request *r
 
 /* A leader continues the turns of its task if it is sequential, as they are. One that writes
  * checkpoints has to be saved from its start. */
-static struct attempt **slot_to_continue(struct job *job, const struct job_request *request) {
+static struct attempt *const *slot_to_continue(const struct job *job,
+                                               const struct job_request *request) {
   if (request->role == ATTEMPT_NESTED)
     return request->slot;
   const bool continues_turns = request->stage == PLAN_MAIN && request->partitions == 0 &&
@@ -142,10 +143,8 @@ static bool is_useful(struct job *job, const struct job_request *request,
 /* Takes the search that the request continues; NULL if it begins afresh. */
 static struct attempt *take_suspended(struct job *job, const struct job_request *request,
                                       const struct variant_key *key) {
-  struct attempt **slot = slot_to_continue(job, request);
-  struct attempt *a = slot == NULL ? NULL : *slot;
-  if (a != NULL)
-    *slot = NULL;
+  struct attempt *const *slot = slot_to_continue(job, request);
+  struct attempt *a = slot == NULL ? NULL : tasks_resume(&job->tasks, slot);
   if (request->role == ATTEMPT_LEADING)
     tasks_discard_stage(&job->tasks, request->task, request->stage);
   if (a == NULL)
@@ -192,14 +191,14 @@ static bool set_pauses(struct job *job, const struct job_request *request, struc
       a->observers.survey.model == NULL ? NULL : &a->observers.survey.max.in_place;
   const char *why = job_begin_checkpoints(job, a);
   if (was_pending && search->checkpoint.resume == NULL)
-    job->tasks.at[request->task].effort.next_round = 0;
+    tasks_effort(&job->tasks, request->task)->next_round = 0;
   return why == NULL || job_refuse(job, why);
 }
 
 /* Lets automatic threads give up if they are slow. A resumed search keeps the setting with
  * which it began, since its threads may have been asked for. */
 static void grant_patience(struct job *job, uint32_t task) {
-  struct job_effort *effort = &job->tasks.at[task].effort;
+  struct job_effort *effort = tasks_effort(&job->tasks, task);
   if (effort->patience == 0 && job->plan->threads.is_automatic &&
       plan_allows_restart(job->plan) && !checkpoint_is_pending(job->checkpoint))
     effort->patience = scale_threshold(PACE_PATIENCE);
@@ -299,16 +298,15 @@ static bool is_decisive(const struct job_tasks *tasks, const struct job_request 
 /* Returns the attempt to report: the one that was repeated, if the retry ran out of memory even
  * sooner. */
 static struct attempt *furthest(struct job_tasks *tasks, struct attempt *a) {
-  struct job_task *task = tasks_of(tasks, a);
+  const struct job_task *task = tasks_of(tasks, a);
   struct attempt *before = task->attempt;
   if (before == NULL || task->is_done || !before->is_repeated ||
       before->result.limit != SEARCH_MEMORY || a->result.limit != SEARCH_MEMORY ||
       a->result.error.kind != SEARCH_NO_ERROR || a->role != ATTEMPT_LEADING ||
       outcome_reached(&a->result.stats) >= outcome_reached(&before->result.stats))
     return a;
-  task->attempt = NULL;
   tasks_drop(tasks, a);
-  tasks_activate(tasks, before);
+  tasks_activate(tasks, tasks_take(tasks, attempt_task(before)));
   return before;
 }
 
@@ -358,11 +356,8 @@ static void conclude(struct job *job, const struct job_request *request, struct 
   if (a->suspended == NULL) {
     job_keep(job, decides ? furthest(&job->tasks, a) : a, decides);
   } else {
-    tasks_deactivate(&job->tasks, a);
-    assert(request->slot != NULL && *request->slot == NULL);
     assert(a->result.error.kind == SEARCH_NO_ERROR);
-    *request->slot = a;
-    job->tasks.has_suspended = true;
+    tasks_suspend(&job->tasks, a, request->slot);
     if (!tasks_may_suspend(&job->tasks))
       tasks_discard_all(&job->tasks);
   }

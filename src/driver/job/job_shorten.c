@@ -125,10 +125,8 @@ static bool may_go_on(void *allowance, const struct search_stats *stats, uint64_
  * has shown that its error is real. */
 static void search_levels(struct job *job, struct attempt *a) {
   const uint32_t n_events = a->result.error.trail.n_events;
-  const struct job_request request = {.task = (uint32_t)(a->task - job->plan->task),
-                                      .stage = PLAN_MAIN,
-                                      .role = ATTEMPT_NESTED,
-                                      .is_optional = true};
+  const struct job_request request = {
+      .task = attempt_task(a), .stage = PLAN_MAIN, .role = ATTEMPT_NESTED, .is_optional = true};
   struct attempt *b = job_begin(job, &request, &a->variant->key);
   if (b == NULL)
     return;

@@ -54,7 +54,7 @@ void reporter_update_now(struct reporter *r) {
   r->next_update = clock_real() + UPDATE_SECONDS;
   reporter_show(r);
   if (r->client.progress != NULL && !r->stop->client_stops)
-    r->stop->client_stops = !r->client.progress(r->client.context, &r->shown);
+    r->stop->client_stops = !r->client.progress(r->client.context, &r->costs->latest);
 }
 
 /* A log must not read the work clock at moments that the real one chooses, or two runs would
@@ -84,14 +84,8 @@ void reporter_announce(struct reporter *r) {
   if (left == 0 || (!SYSTEM_IS_BROWSER && r->client.terminal != NULL && plan->is_automatic &&
                     clock_now() < r->stop->began + ANNOUNCE_SECONDS))
     return;
-  tasks->has_news = false;
-  for (uint32_t i = 0; i < plan->n_tasks; i++) {
-    struct job_task *task = &tasks->at[i];
-    if (!task->is_done || task->is_announced ||
-        task->attempt->outcome.verdict != OUTCOME_VIOLATED)
-      continue;
-    task->is_announced = true;
+  for (const struct attempt *a; (a = tasks_take_news(tasks)) != NULL;) {
     progress_end(&r->line);
-    print_violation(&task->attempt->outcome, left, plan->o->messages);
+    print_violation(&a->outcome, left, plan->o->messages);
   }
 }

@@ -17,8 +17,7 @@ struct reporter {
   struct progress_client client;
   struct progress line;
   /* What it shows. The searches and the scheduler keep these up to date. */
-  struct search_stats shown; /* the leader's latest statistics, for the client */
-  struct symbolic *engine;   /* the symbolic one that is at work, or NULL */
+  struct symbolic *engine; /* the symbolic one that is at work, or NULL */
   struct progress_cores busy;
   /* Private. */
   double next_update;
@@ -29,7 +28,7 @@ struct reporter {
 FILE *reporter_log_for(const struct options *, const struct progress_client *);
 /* Renews the progress line. */
 void reporter_show(struct reporter *);
-/* Does that, and gives the client the figures in `shown`. The client may stop the job. */
+/* Does that, and gives the client the latest statistics. The client may stop the job. */
 void reporter_update_now(struct reporter *);
 /* Likewise, about ten times a second at most. */
 void reporter_update(struct reporter *);

@@ -152,7 +152,8 @@ static enum restart lanes_reason(const struct job *job, const struct job_request
     return RESTART_NONE;
   if (r->is_slow)
     return RESTART_SLOW_THREADS;
-  if (r->ended_by == SEARCH_ABANDONED && !job->stop.has_failed_fast && a->wants_more_ranks)
+  if (r->ended_by == SEARCH_ABANDONED && !job->stop.has_failed_fast &&
+      request->wants_more_ranks)
     return RESTART_MORE_RANKS;
   if (r->limit == SEARCH_MEMORY && !request->is_tentative && job_has_more_ranks(job, request))
     return RESTART_ALL_RANKS;
@@ -219,15 +220,16 @@ static void repeat_pilot(struct pilot *pilot) {
 
 /* Switches a task between automatic threads and one. The plan's line says so; without a plan, a
  * note does. */
-static void change_threads(struct job *job, struct job_task *task, const struct attempt *a) {
+static void change_threads(struct job *job, struct job_effort *effort,
+                           const struct attempt *a) {
   assert(a == job->tasks.leader);
   const struct options *o = job->plan->o;
   const struct search_parallel *parallel = &a->result.parallel;
   const uint32_t slow = parallel->ranks > 0 ? parallel->ranks : parallel->partitions;
-  task->effort.slow_threads = slow;
-  task->partitions = slow > 0 ? 0 : count_lanes(job->plan);
+  effort->slow_threads = slow;
+  tasks_set_partitions(&job->tasks, attempt_task(a), slow > 0 ? 0 : count_lanes(job->plan));
   if (slow == 0)
-    task->effort.patience = a->result.work;
+    effort->patience = a->result.work;
   else if (!job->plan->is_automatic && !o->value[OPTION_QUIET].given) {
     progress_end(&job->reporter.line);
     fprintf(o->messages, "note: searching again on one thread: %u made poor progress\n", slow);
@@ -248,10 +250,10 @@ static void stop_merging(struct job *job, const struct attempt *a) {
             why_unmerged(a));
 }
 
-static void use_all_ranks(struct job *job, struct job_task *task, const struct attempt *a) {
-  task->partitions = job->plan->ranks->n;
-  task->needs_all_ranks = true;
-  task->effort.slow_threads = 0;
+static void use_all_ranks(struct job *job, struct job_effort *effort, const struct attempt *a) {
+  tasks_set_partitions(&job->tasks, attempt_task(a), job->plan->ranks->n);
+  effort->needs_all_ranks = true;
+  effort->slow_threads = 0;
   note_restart(job, "on all ranks: memory ran out on fewer");
   checkpoint_note_exhausted(job->checkpoint, &a->search);
 }
@@ -282,18 +284,18 @@ static void skip_tree(struct job *job, struct attempt *a) {
   keep_exhausted(job, a);
 }
 
-static void stay_lossless(struct job *job, struct job_task *task, struct attempt *a) {
-  task->effort.is_lossless = true;
+static void stay_lossless(struct job *job, struct job_effort *effort, struct attempt *a) {
+  effort->is_lossless = true;
   job->settings.skips_tree = false;
   note_restart(job, "with exact stores: the states did not fit into a lossy one");
   keep_exhausted(job, a);
 }
 
-static void use_one_thread(struct job *job, struct job_task *task, struct attempt *a) {
+static void use_one_thread(struct job *job, struct attempt *a) {
   char how[80];
   snprintf(how, sizeof how, "on one thread: memory ran out with %u",
            a->search.parallel.partitions);
-  task->partitions = 0;
+  tasks_set_partitions(&job->tasks, attempt_task(a), 0);
   note_restart(job, how);
   keep_exhausted(job, a);
 }
@@ -302,12 +304,12 @@ static void use_one_thread(struct job *job, struct job_task *task, struct attemp
 void restart_clear_memory(struct job *job) {
   job->settings.suspends_none = true;
   tasks_discard_all(&job->tasks);
-  for (struct job_task *task = job->tasks.at; task < job->tasks.at + job->plan->n_tasks; task++)
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
+    const struct job_task *task = &job->tasks.at[i];
     if (!task->is_done && task->attempt != NULL && task->attempt->variant->bytes > 0 &&
-        (!task->attempt->is_repeated || task->effort.is_unreduced)) {
-      tasks_drop(&job->tasks, task->attempt);
-      task->attempt = NULL;
-    }
+        (!task->attempt->is_repeated || task->effort.is_unreduced))
+      tasks_drop(&job->tasks, tasks_take(&job->tasks, i));
+  }
   variants_close_unused(&job->variants);
   budget_trim();
 }
@@ -320,7 +322,7 @@ void restart_without_reductions(struct job *job) {
 
 static void lead_alone(struct job *job, const struct attempt *a, bool is_unreduced) {
   if (is_unreduced) {
-    tasks_of(&job->tasks, a)->effort.is_unreduced = true;
+    tasks_effort(&job->tasks, attempt_task(a))->is_unreduced = true;
     restart_without_reductions(job);
     note_restart(job, "without reductions, whose data leave too little memory");
   }
@@ -340,7 +342,7 @@ static void drop_attempt(struct job *job, struct attempt *a) {
 void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   assert(reason != RESTART_NONE);
   assert(a == job->tasks.active);
-  struct job_task *task = tasks_of(&job->tasks, a);
+  struct job_effort *effort = tasks_effort(&job->tasks, attempt_task(a));
   switch (reason) {
   case RESTART_NONE:
   case RESTART_PILOT:      /* pilot_search() has advanced its stage */
@@ -348,7 +350,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   case RESTART_MORE_RANKS: /* the next division has them */
     break;
   case RESTART_ALL_RANKS:
-    use_all_ranks(job, task, a);
+    use_all_ranks(job, effort, a);
     break;
   case RESTART_ONE_RANK:
     job->settings.is_tied = true;
@@ -357,7 +359,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     break;
   case RESTART_EXACT:
     /* The task's later searches respect fairness and run the claim itself. */
-    task->effort.has_cycle = true;
+    effort->has_cycle = true;
     break;
   case RESTART_PROCESS_SLOTS:
     raise_layout_size(&job->settings, native_more_slots(a->variant->loaded->model));
@@ -375,10 +377,10 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     break;
   case RESTART_SLOW_THREADS:
   case RESTART_THREADS_AGAIN:
-    change_threads(job, task, a);
+    change_threads(job, effort, a);
     break;
   case RESTART_ONE_THREAD:
-    use_one_thread(job, task, a);
+    use_one_thread(job, a);
     return;
   case RESTART_FULL_STORE:
     use_full_store(job, a);
@@ -387,7 +389,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     skip_tree(job, a);
     return;
   case RESTART_LOSSLESS:
-    stay_lossless(job, task, a);
+    stay_lossless(job, effort, a);
     return;
   }
   drop_attempt(job, a);

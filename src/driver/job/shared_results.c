@@ -42,15 +42,16 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   a->search.limit = carrier->search.limit;
   a->outcome.evidence = carrier->outcome.evidence;
   a->outcome.order = carrier->outcome.order;
-  job->tasks.at[task].effort.is_unaudited = job->plan->o->value[OPTION_NO_AUDIT].given;
-  job->tasks.at[task].effort.is_shared = is_decisive && a->result.limit == SEARCH_NO_LIMIT;
+  tasks_effort(&job->tasks, task)->is_unaudited = job->plan->o->value[OPTION_NO_AUDIT].given;
+  tasks_effort(&job->tasks, task)->is_shared =
+      is_decisive && a->result.limit == SEARCH_NO_LIMIT;
   job_keep(job, a, is_decisive);
 }
 
 /* If the carrier's first search is complete, the model is small, and each rider makes its own.
  * If it is suspended, the carrier gets a copy too, to report if the job ends. */
 void shared_results_copy(struct job *job, const struct attempt *a, bool is_decisive) {
-  const uint32_t carrier = (uint32_t)(a->task - job->plan->task);
+  const uint32_t carrier = attempt_task(a);
   const uint64_t riders = sharing_remaining(&job->tasks, carrier, a->riders.observer.watched);
   if (a->result.error.kind != SEARCH_NO_ERROR || a->result.internal_error != NULL ||
       (a->stage == PLAN_FIRST && is_decisive == (a->role == ATTEMPT_LEADING)) ||
@@ -139,13 +140,14 @@ static void confirm(struct job *job, uint32_t task) {
   }
   a->outcome.digits = w->digits;
   job_keep(job, a, true);
-  job->tasks.at[task].effort.is_shared = job->tasks.at[task].is_done && !request.is_symbolic;
+  tasks_effort(&job->tasks, task)->is_shared =
+      job->tasks.at[task].is_done && !request.is_symbolic;
 }
 
 void shared_results_confirm(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks && job->tasks.n_witnesses > 0; i++) {
     if (job->tasks.at[i].witness != NULL && !job->tasks.at[i].is_done)
       confirm(job, i);
-    tasks_drop_witness(&job->tasks, i);
+    tasks_set_witness(&job->tasks, i, NULL);
   }
 }

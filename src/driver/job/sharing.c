@@ -83,11 +83,11 @@ uint64_t sharing_remaining(const struct job_tasks *tasks, uint32_t carrier, uint
 
 static void set_alone(struct job_tasks *tasks, uint32_t carrier, uint64_t riders) {
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
-    tasks->at[sharing_task(tasks, carrier, i)].effort.is_alone |= riders >> i & 1;
+    tasks_effort(tasks, sharing_task(tasks, carrier, i))->is_alone |= riders >> i & 1;
 }
 
 void sharing_dissolve(struct job_tasks *tasks, uint32_t carrier, uint64_t riders) {
-  tasks->at[carrier].effort.is_alone = true;
+  tasks_effort(tasks, carrier)->is_alone = true;
   set_alone(tasks, carrier, riders);
 }
 
@@ -127,17 +127,9 @@ static struct sharing_witness *new_witness(struct budget *budget,
   return w;
 }
 
-/* Accepts NULL. */
-static void give_witness(struct job_tasks *tasks, uint32_t task, struct sharing_witness *w) {
-  assert(tasks->at[task].witness == NULL);
-  tasks->at[task].witness = w;
-  if (w != NULL)
-    tasks->n_witnesses++;
-}
-
 struct sharing_witness *sharing_add_witness(struct job_tasks *tasks, uint32_t task,
                                             const struct search_trail *trail) {
-  give_witness(tasks, task, new_witness(tasks->plan->loaded->budget, trail));
+  tasks_set_witness(tasks, task, new_witness(tasks->plan->loaded->budget, trail));
   return tasks->at[task].witness;
 }
 
@@ -164,10 +156,10 @@ void sharing_collect(struct job_tasks *tasks, struct attempt *a) {
   struct riders *r = &a->riders;
   for (; r->refuted != 0; r->refuted &= r->refuted - 1) {
     const uint32_t i = (uint32_t)__builtin_ctzll(r->refuted);
-    const uint32_t task = sharing_task(tasks, (uint32_t)(a->task - a->plan->task), i);
-    tasks->at[task].effort.is_alone = true;
+    const uint32_t task = sharing_task(tasks, attempt_task(a), i);
+    tasks_effort(tasks, task)->is_alone = true;
     if (!tasks->at[task].is_done && tasks->at[task].witness == NULL)
-      give_witness(tasks, task, r->witness[i]);
+      tasks_set_witness(tasks, task, r->witness[i]);
     else
       witness_free(tasks->plan->loaded->budget, r->witness[i]);
     r->witness[i] = NULL;
@@ -211,7 +203,7 @@ static uint64_t find_exchanged(const struct attempt *a, struct riders *r) {
 bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
                     uint64_t watched) {
   const struct loaded *l = a->variant->loaded;
-  const uint32_t carrier = (uint32_t)(a->task - tasks->plan->task);
+  const uint32_t carrier = attempt_task(a);
   const struct claim *visible[SEARCH_MAX_OBSERVED];
   struct riders *r = &a->riders;
   uint32_t n = 0;

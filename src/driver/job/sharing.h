@@ -22,8 +22,8 @@ uint64_t sharing_remaining(const struct job_tasks *, uint32_t carrier, uint64_t 
 /* Makes the attempt test the riders `watched`, and preserve the atoms of `all`. False if memory
  * ran out. */
 bool sharing_attach(struct job_tasks *, struct attempt *, uint64_t all, uint64_t watched);
-/* Gives the task a witness with a copy of this path, for the caller to complete. NULL if memory
- * ran out. */
+/* Replaces the task's witness by one with a copy of this path, for the caller to complete. NULL
+ * if memory ran out. */
 struct sharing_witness *sharing_add_witness(struct job_tasks *, uint32_t task,
                                             const struct search_trail *);
 /* Makes the riders that the attempt has refuted search alone, and gives them their witnesses.

@@ -8,14 +8,19 @@
 
 #include <assert.h>
 
+static struct job_task *writable(struct job_tasks *tasks, uint32_t task) {
+  assert(task < tasks->plan->n_tasks);
+  return (struct job_task *)(uintptr_t)&tasks->at[task];
+}
+
 void tasks_init(struct job_tasks *tasks) {
   const struct plan *plan = tasks->plan;
   const struct loaded *l = plan->loaded;
   tasks->at = ARENA_ARRAY(l->arena, plan->n_tasks, struct job_task);
   for (uint32_t i = 0; i < plan->n_tasks; i++)
-    tasks->at[i].partitions = threads_partitions(plan, &plan->task[i]);
+    writable(tasks, i)->partitions = threads_partitions(plan, &plan->task[i]);
   for (uint32_t i = 0; i < plan->n_tasks && plan->is_automatic; i++) {
-    struct job_task *task = &tasks->at[i];
+    struct job_task *task = writable(tasks, i);
     task->reductions = stages_reductions(plan, &plan->task[i]);
     const struct search_options search = plan_methods(plan, &plan->task[i], 0);
     task->will_cover =
@@ -56,36 +61,106 @@ void tasks_unwind(struct job_tasks *tasks, const struct attempt *a) {
   assert(tasks->active == a);
 }
 
-void tasks_reopen(struct job_tasks *tasks, uint32_t task) {
-  struct job_task *t = &tasks->at[task];
+void tasks_keep(struct job_tasks *tasks, struct attempt *a, bool is_decisive) {
+  struct job_task *t = writable(tasks, attempt_task(a));
+  tasks_drop(tasks, tasks_take(tasks, attempt_task(a)));
+  t->attempt = a;
+  if (!is_decisive)
+    return;
+  t->is_done = true;
+  t->rank = tasks->n_done++;
+  tasks->has_news |= a->outcome.verdict == OUTCOME_VIOLATED;
+  if (tasks->violation == NULL && attempt_has_error(a))
+    tasks->violation = a;
+}
+
+struct attempt *tasks_take(struct job_tasks *tasks, uint32_t task) {
+  assert(!tasks->at[task].is_done);
+  struct attempt *a = tasks->at[task].attempt;
+  writable(tasks, task)->attempt = NULL;
+  return a;
+}
+
+static void undo_completion(struct job_tasks *tasks, struct job_task *t) {
   assert(t->is_done && t->rank < tasks->n_done);
   assert(t->attempt != tasks->violation);
-  tasks_drop(tasks, t->attempt);
-  t->attempt = NULL;
   t->is_done = false;
   t->effort.is_shared = 0;
   tasks->n_done--;
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++)
     if (tasks->at[i].rank > t->rank)
-      tasks->at[i].rank--;
+      writable(tasks, i)->rank--;
 }
 
-void tasks_drop_witness(struct job_tasks *tasks, uint32_t task) {
-  struct job_task *t = &tasks->at[task];
-  assert(t->witness == NULL || tasks->n_witnesses > 0);
-  witness_free(tasks->plan->loaded->budget, t->witness);
+void tasks_reopen(struct job_tasks *tasks, uint32_t task) {
+  undo_completion(tasks, writable(tasks, task));
+  tasks_drop(tasks, tasks_take(tasks, task));
+}
+
+void tasks_abandon(struct job_tasks *tasks, uint32_t task) {
+  struct job_task *t = writable(tasks, task);
+  if (t->is_done)
+    undo_completion(tasks, t);
+  if (t->attempt != NULL)
+    t->attempt->result.limit = SEARCH_ABANDONED;
+}
+
+const struct attempt *tasks_take_news(struct job_tasks *tasks) {
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
+    struct job_task *t = writable(tasks, i);
+    if (t->is_done && !t->is_announced && t->attempt->outcome.verdict == OUTCOME_VIOLATED) {
+      t->is_announced = true;
+      return t->attempt;
+    }
+  }
+  tasks->has_news = false;
+  return NULL;
+}
+
+void tasks_suspend(struct job_tasks *tasks, struct attempt *a, struct attempt *const *slot) {
+  struct job_task *t = writable(tasks, attempt_task(a));
+  assert(slot >= t->suspended && slot < t->suspended + JOB_ACCOUNTS && *slot == NULL);
+  tasks_deactivate(tasks, a);
+  t->suspended[slot - t->suspended] = a;
+  tasks->has_suspended = true;
+}
+
+struct attempt *tasks_resume(struct job_tasks *tasks, struct attempt *const *slot) {
+  struct attempt *a = *slot;
+  if (a != NULL) {
+    struct job_task *t = writable(tasks, attempt_task(a));
+    t->suspended[slot - t->suspended] = NULL;
+  }
+  return a;
+}
+
+struct job_effort *tasks_effort(struct job_tasks *tasks, uint32_t task) {
+  return &writable(tasks, task)->effort;
+}
+
+void tasks_set_partitions(struct job_tasks *tasks, uint32_t task, uint32_t partitions) {
+  writable(tasks, task)->partitions = partitions;
+}
+
+void tasks_set_failure(struct job_tasks *tasks, uint32_t task, const char *why) {
+  writable(tasks, task)->failure = why;
+}
+
+void tasks_set_witness(struct job_tasks *tasks, uint32_t task, struct sharing_witness *w) {
+  struct job_task *t = writable(tasks, task);
   if (t->witness != NULL)
     tasks->n_witnesses--;
-  t->witness = NULL;
+  if (w != NULL)
+    tasks->n_witnesses++;
+  witness_free(tasks->plan->loaded->budget, t->witness);
+  t->witness = w;
 }
 
 void tasks_discard_stage(struct job_tasks *tasks, uint32_t task, enum plan_stage stage) {
-  struct attempt **slot = tasks->at[task].suspended;
+  struct attempt *const *slot = tasks->at[task].suspended;
   for (uint32_t k = 0; k < JOB_ACCOUNTS; k++)
-    if (slot[k] != NULL && slot[k]->stage == stage) {
-      tasks_drop(tasks, slot[k]);
-      slot[k] = NULL;
-    }
+    if (slot[k] != NULL && slot[k]->stage == stage)
+      tasks_drop(tasks, tasks_resume(tasks, &slot[k]));
 }
 
 void tasks_discard(struct job_tasks *tasks, uint32_t task) {
@@ -105,7 +180,7 @@ void tasks_free(struct job_tasks *tasks) {
   tasks_unwind(tasks, NULL);
   for (uint32_t i = 0; tasks->at != NULL && i < tasks->plan->n_tasks; i++) {
     tasks_drop(tasks, tasks->at[i].attempt);
-    tasks_drop_witness(tasks, i);
+    tasks_set_witness(tasks, i, NULL);
     tasks_discard(tasks, i);
   }
   assert(tasks->leader == NULL);

@@ -1,7 +1,8 @@
 /* tasks.h - the tasks of a job, and the attempts that they own.
  *
  * An attempt has one owner: the stack of those that are being worked on, or one member of its
- * task. job.h creates attempts and hands them to their tasks.
+ * task. job.h creates attempts and hands them to their tasks. Only tasks.c changes a task; all
+ * other files see it as const.
  */
 #ifndef CAIRN_DRIVER_JOB_TASKS_H
 #define CAIRN_DRIVER_JOB_TASKS_H
@@ -21,26 +22,29 @@ enum job_account {
   JOB_OTHER
 };
 
-/* The effort spent on a task so far. Saved in checkpoints (job_file.c). */
+/* What a task's searches have cost, and what they have shown about how to search it.
+ * Checkpoints save the integers (job_file.c), so its flags are integers too. */
 struct job_effort {
-  uint64_t first;        /* work of its first search, if that was cut short; else 0 */
-  uint64_t first_cost;   /* of that search */
-  uint64_t first_states; /* of that search, if it ended below its limit; else 0 */
-  uint64_t probes;       /* slices that its probes have had */
-  uint64_t short_probes; /* that have begun */
-  uint64_t next_round;   /* the work of its main search then */
-  uint64_t credited;     /* the cost of that search at the last round */
+  uint64_t first;        /* the work of its first search, if that was cut short; else 0 */
+  uint64_t first_cost;   /* the cost of its first search */
+  uint64_t first_states; /* the states of its first search, if fewer than the limit; else 0 */
+  uint64_t probes;       /* the slices that its probes have had */
+  uint64_t short_probes; /* the short probes that have begun */
+  uint64_t next_round;   /* the work of its main search at which the next round is held */
+  uint64_t credited;     /* the cost of its main search at the last round */
   uint64_t earned[JOB_ACCOUNTS], spent[JOB_ACCOUNTS]; /* costs, by account */
-  uint64_t patience;     /* of its parallel search (search/options.h); 0: it never gives up */
+  uint64_t patience;     /* as in struct search_parallel_options; 0: threads never give up */
   uint64_t slow_threads; /* the threads that it has given up as too slow; else 0 */
   uint64_t has_cycle;    /* 1: a search that admits more runs has found an error (restart.c) */
-  uint64_t riders;       /* of its latest leading search (riders.h) */
+  uint64_t riders;       /* the riders of its latest leading search (riders.h) */
   uint64_t is_alone;     /* 1: it is no longer a rider or a carrier */
   uint64_t is_shared;    /* 1: it was answered as a rider */
   uint64_t is_unaudited; /* 1: it was answered under --no-audit */
   uint64_t is_unreduced; /* 1: its reduced variant has left too little memory for its search */
   uint64_t is_lossless;  /* 1: its searches do without --allow-lossy */
-  uint64_t paths;        /* only in a checkpoint: those that follow its result */
+  uint64_t paths;        /* in a checkpoint: the number of paths that follow its result */
+  bool needs_all_ranks;  /* its main search has run out of memory on fewer */
+  bool outgrows_part[JOB_ACCOUNTS]; /* these slices need more memory than a spare core gets */
 };
 
 struct job_task {
@@ -48,27 +52,23 @@ struct job_task {
   bool is_done, is_announced;
   uint32_t rank; /* position in the order of completion, once it is done */
   struct job_effort effort;
-  struct stages_reductions reductions; /* of its later stages */
-  bool will_cover;                     /* its main search finds every safety error */
-  uint32_t partitions;                 /* of its main search; 0: sequential */
-  bool needs_all_ranks;                /* that search has run out of memory on fewer */
-  struct sharing_witness *witness;     /* that has yet to be confirmed (sharing.h), or NULL */
-  const char *failure;                 /* why a search could not begin, or NULL */
+  struct stages_reductions reductions;     /* for its main search and its probes */
+  bool will_cover;                         /* its main search finds every safety error */
+  uint32_t partitions;                     /* 0: its main search is sequential */
+  struct sharing_witness *witness;         /* an unconfirmed path to an error, or NULL */
+  const char *failure;                     /* why a search could not begin, or NULL */
   struct attempt *suspended[JOB_ACCOUNTS]; /* by account; or NULL */
-  bool outgrows_part[JOB_ACCOUNTS]; /* its slices need more memory than they get beside the
-                                       leader */
 };
 
 struct job_tasks {
   /* Set by the caller. */
-  struct plan *plan;
+  const struct plan *plan;
   const struct job_stop *stop;
   const struct job_settings *settings;
-  struct variants *variants; /* that the attempts search */
-  /* Set by the session: the symbolic engine's share of the budget, or NULL. */
-  const struct budget *sets_budget;
+  struct variants *variants;
+  const struct budget *sets_budget; /* the symbolic engine's share, while it has a session */
   /* Set by tasks_init() and later calls. */
-  struct job_task *at; /* one for each task of the plan */
+  const struct job_task *at; /* one for each task of the plan */
   uint32_t n_done, n_witnesses;
   /* The top of the stack, which lets attempts be freed if an arena runs out of memory; and the
    * leading one among them. Either may be NULL. */
@@ -76,13 +76,11 @@ struct job_tasks {
   struct attempt *violation; /* the first that was found, or NULL */
   bool has_news;             /* a violation may not have been announced */
   bool has_suspended;        /* some search has been suspended */
-  bool has_freed_memory;     /* the leader has just migrated to the store `sorted` */
 };
 
-/* The task of an attempt. */
-static inline struct job_task *tasks_of(const struct job_tasks *tasks,
-                                        const struct attempt *a) {
-  return &tasks->at[a->task - tasks->plan->task];
+static inline const struct job_task *tasks_of(const struct job_tasks *tasks,
+                                              const struct attempt *a) {
+  return &tasks->at[attempt_task(a)];
 }
 
 /* The states of a task's first search; 0 if there was none. */
@@ -117,9 +115,26 @@ void tasks_deactivate(struct job_tasks *, struct attempt *);
 void tasks_drop(struct job_tasks *, struct attempt *);
 /* Drops the attempts that became active after this one, or all for NULL. */
 void tasks_unwind(struct job_tasks *, const struct attempt *);
+/* Replaces the attempt of an open task, and completes the task if this one is decisive. */
+void tasks_keep(struct job_tasks *, struct attempt *, bool is_decisive);
+/* Takes the attempt of an open task away. The caller then owns it. */
+struct attempt *tasks_take(struct job_tasks *, uint32_t task);
 /* Drops the attempt that has completed a task. */
 void tasks_reopen(struct job_tasks *, uint32_t task);
-void tasks_drop_witness(struct job_tasks *, uint32_t task);
+/* Likewise, but keeps any attempt as one that was abandoned. The task need not be done. */
+void tasks_abandon(struct job_tasks *, uint32_t task);
+/* Returns a violation that it has not returned before, or NULL. */
+const struct attempt *tasks_take_news(struct job_tasks *);
+/* Moves the active attempt into an empty element of its task's `suspended`. */
+void tasks_suspend(struct job_tasks *, struct attempt *, struct attempt *const *slot);
+/* Empties such an element, and returns what it held. The caller then owns that. */
+struct attempt *tasks_resume(struct job_tasks *, struct attempt *const *slot);
+/* The effort is bookkeeping, which the scheduler and the restarts update through this. */
+struct job_effort *tasks_effort(struct job_tasks *, uint32_t task);
+void tasks_set_partitions(struct job_tasks *, uint32_t task, uint32_t partitions);
+void tasks_set_failure(struct job_tasks *, uint32_t task, const char *why);
+/* The task takes ownership of the witness, and frees any earlier one. NULL is allowed. */
+void tasks_set_witness(struct job_tasks *, uint32_t task, struct sharing_witness *);
 /* Frees the suspended searches of a task. */
 void tasks_discard(struct job_tasks *, uint32_t task);
 /* Only those of this stage. */

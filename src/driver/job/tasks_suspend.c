@@ -40,7 +40,7 @@ void tasks_discard_all(struct job_tasks *tasks) {
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
     tasks_discard(tasks, i);
     /* Short turns on a spare core get nowhere if they have to begin afresh. */
-    tasks->at[i].outgrows_part[JOB_SPARE_TURNS] = true;
+    tasks_effort(tasks, i)->outgrows_part[JOB_SPARE_TURNS] = true;
   }
   assert(tasks_suspended_bytes(tasks) == 0);
 }

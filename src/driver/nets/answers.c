@@ -231,7 +231,7 @@ void answers_finish(struct job_nets *nets, bool has_searched, bool has_used_sets
   if (technique == NULL)
     return;
   const uint32_t first = nets->plan->beside_queries == nets->plan->task ? 1 : 0;
-  nets->tasks->at[first].is_done = false;
+  tasks_abandon(nets->tasks, first);
   struct attempt *a = answers_begin(nets, first, technique);
   if (a == NULL)
     return;

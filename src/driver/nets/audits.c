@@ -64,7 +64,6 @@ static void withdraw_formulas(struct plan *plan) {
 }
 
 static void withdraw_proofs(struct shortcuts *s) {
-  struct job_task *task = &s->nets->tasks->at[s->task];
   s->allowed &= ~PROOFS;
   for (uint32_t i = 0; i < s->queries.n; i++)
     if (net_technique_is_proof(s->queries.query[i].technique))
@@ -74,11 +73,9 @@ static void withdraw_proofs(struct shortcuts *s) {
   net_queries_reopen(&s->queries);
   if (s->simplifier != NULL)
     simplify_all(s->simplifier);
-  if (s->is_proved) {
-    tasks_drop(s->nets->tasks, task->attempt);
-    task->attempt = NULL;
-    task->is_done = s->is_proved = false;
-  }
+  if (s->is_proved)
+    tasks_reopen(s->nets->tasks, s->task);
+  s->is_proved = false;
 }
 
 /* The equation includes the invariants, so both go. True if there is no complaint. */
@@ -97,15 +94,11 @@ static bool judge_proofs(struct shortcuts *s, const char *complaint) {
 /* A search for all queries that is under way has passed markings by. It ends first
  * (queries_need()), and whatever it has seen is not complete. */
 void audits_reopen(struct job_nets *nets) {
-  struct job_task *shared = &nets->tasks->at[0];
-  if (nets->plan->queries.n == 0 ||
-      (nets->tasks->leader != NULL &&
-       plan_is_for_queries(nets->plan, nets->tasks->leader->task)) ||
-      !net_queries_reopen(&nets->plan->queries))
-    return;
-  shared->is_done = false;
-  if (shared->attempt != NULL)
-    shared->attempt->result.limit = SEARCH_ABANDONED;
+  const struct attempt *leader = nets->tasks->leader;
+  if (nets->plan->queries.n > 0 &&
+      (leader == NULL || !plan_is_for_queries(nets->plan, leader->task)) &&
+      net_queries_reopen(&nets->plan->queries))
+    tasks_abandon(nets->tasks, 0);
 }
 
 /* ---- proofs ---- */

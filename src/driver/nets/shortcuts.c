@@ -275,9 +275,9 @@ static void conclude_proofs(struct shortcuts *s) {
     technique = q->query[i].technique > technique ? q->query[i].technique : technique;
   }
   struct attempt *a = answers_begin(s->nets, s->task, queries_technique(technique));
-  s->is_proved = a != NULL;
   if (a != NULL)
     answers_prove(s->nets, a, !s->nets->plan->distrusts_proofs);
+  s->is_proved = s->nets->tasks->at[s->task].is_done;
 }
 
 /* ---- walks ---- */

@@ -26,10 +26,11 @@ struct activity_slice {
   struct job_tasks *tasks; /* the scheduler's */
   uint32_t task;
   enum activity_phase phase;
-  int argument;          /* of its row */
-  uint64_t cost;         /* that it may spend */
-  uint32_t at_once;      /* in overtime: the slices that run side by side */
-  struct attempt **slot; /* for a search that it suspends; the job may empty it at any time */
+  int argument;     /* of its row */
+  uint64_t cost;    /* that it may spend */
+  uint32_t at_once; /* in overtime: the slices that run side by side */
+  struct attempt *const
+      *slot; /* for a search that it suspends; the job may empty it at any time */
 };
 
 /* In place of a cost that was spent: the task gets no more slices from this row. */

@@ -32,7 +32,7 @@ bool beside_suits(const struct scheduler *sched, uint32_t number, enum job_accou
   return plan->threads.n > 1 && plan->is_automatic && stages_may_probe(plan, task) &&
          !ts->is_serial && ts->memory == NULL && !plan_needs_components(plan, task) &&
          plan->mode.error_found == NULL && tasks_may_suspend(sched->tasks) &&
-         !sched->tasks->at[number].outgrows_part[account] &&
+         !sched->tasks->at[number].effort.outgrows_part[account] &&
          beside_count(sched->beside) < ENTRIES_PER_CORE * plan->threads.n;
 }
 

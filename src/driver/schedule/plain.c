@@ -83,30 +83,30 @@ static bool continues(const struct job_tasks *tasks, uint32_t task) {
          plan_allows_nesting(tasks->plan);
 }
 
-static void record_first(struct job_task *task, struct job_spent spent, uint64_t states) {
-  task->effort.first = task->is_done ? 0 : spent.work;
-  task->effort.first_cost = spent.cost;
-  task->effort.first_states = states;
+static void record_first(struct job_tasks *tasks, uint32_t task, struct job_spent spent) {
+  struct job_effort *effort = tasks_effort(tasks, task);
+  effort->first = tasks->at[task].is_done ? 0 : spent.work;
+  effort->first_cost = spent.cost;
+  effort->first_states = spent.stored < scale_first_states(tasks->plan->o) ? spent.stored : 0;
 }
 
-bool plain_search_first(struct scheduler *sched, uint32_t task, struct attempt **slot) {
+bool plain_search_first(struct scheduler *sched, uint32_t task, struct attempt *const *slot) {
   assert(sched->tasks->leader == NULL);
-  struct job_task *own = &sched->tasks->at[task];
+  const struct job_task *own = &sched->tasks->at[task];
   const struct job_request request = {.task = task,
                                       .stage = PLAN_FIRST,
                                       .role = ATTEMPT_LEADING,
                                       .slot = continues(sched->tasks, task) ? slot : NULL};
   const struct job_spent spent =
       bounded_search(sched, request, first_bounds(sched->tasks, task));
-  const uint64_t states = spent.stored < scale_first_states(sched->plan->o) ? spent.stored : 0;
-  record_first(own, spent, states);
+  record_first(sched->tasks, task, spent);
   if (own->is_done)
     return false;
   /* The first search of a rider that was not refuted would have been the same. */
   const uint64_t riders = sharing_remaining(sched->tasks, task, own->effort.riders);
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     if (riders >> i & 1)
-      record_first(&sched->tasks->at[sharing_task(sched->tasks, task, i)], spent, states);
+      record_first(sched->tasks, sharing_task(sched->tasks, task, i), spent);
   return !spent.has_ended;
 }
 

@@ -6,6 +6,6 @@
 
 /* Runs it as the leader, and suspends it in *slot if that is not NULL and it is worth
  * continuing. False if it cannot continue. */
-bool plain_search_first(struct scheduler *, uint32_t task, struct attempt **slot);
+bool plain_search_first(struct scheduler *, uint32_t task, struct attempt *const *slot);
 
 #endif

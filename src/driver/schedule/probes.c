@@ -47,7 +47,7 @@ static uint32_t shares(const struct activity_slice *s) {
 /* It may cost as much as the first search. */
 static uint64_t run_first(const struct activity_slice *s) {
   assert(probes_come_first(s->sched->plan, s->task));
-  struct job_effort *effort = &s->tasks->at[s->task].effort;
+  struct job_effort *effort = tasks_effort(s->tasks, s->task);
   const struct job_request request = {.task = s->task,
                                       .stage = PLAN_PROBE,
                                       .role = ATTEMPT_LEADING,
@@ -62,7 +62,7 @@ static bool choose_long(const struct activity_slice *s, struct bounded *search) 
   struct job_request *request = &search->run.request;
   request->stage = PLAN_PROBE;
   request->siblings = (enum search_siblings)s->argument;
-  request->seed = s->tasks->at[s->task].effort.probes++;
+  request->seed = tasks_effort(s->tasks, s->task)->probes++;
   request->slot = s->slot;
   search->bounds.cost = s->cost;
   return true;
@@ -99,13 +99,13 @@ static uint64_t account_restarts(const struct activity_slice *s, const struct bo
 }
 
 static uint64_t account_short(const struct activity_slice *s, const struct bounded *search) {
-  s->tasks->at[s->task].effort.short_probes = search->restarts.next - 1;
+  tasks_effort(s->tasks, s->task)->short_probes = search->restarts.next - 1;
   return account_restarts(s, search);
 }
 
 /* Several of these run at once for a task, so each is a sequence with seeds of its own. */
 static bool choose_spare(const struct activity_slice *s, struct bounded *search) {
-  search->run.request.seed = ++s->tasks->at[s->task].effort.probes << SPARE_SEEDS;
+  search->run.request.seed = ++tasks_effort(s->tasks, s->task)->probes << SPARE_SEEDS;
   search->restarts.next = 1;
   search->restarts.cuts_last = true;
   return choose_restarts(s, search);
@@ -141,7 +141,7 @@ static void judge_descent(struct attempt *a, uint64_t cost) {
 
 /* Continues the search that JOB_PROBE has suspended, while that follows a clock. */
 static bool choose_clock(const struct activity_slice *s, struct bounded *search) {
-  struct attempt **slot = &s->tasks->at[s->task].suspended[JOB_PROBE];
+  struct attempt *const *slot = &s->tasks->at[s->task].suspended[JOB_PROBE];
   struct attempt *a = *slot;
   if (a == NULL || s->sched->level_width < NARROW_LEVEL)
     return false;

@@ -100,7 +100,7 @@ static double head_start(const struct plan *plan, const struct activity_head *he
 /* Credits the row's account with `earned`, and returns what it may spend. */
 static uint64_t credit(const struct activity_row *row, const struct activity_slice *s,
                        uint64_t earned, const struct round *r) {
-  struct job_effort *effort = &s->tasks->at[s->task].effort;
+  struct job_effort *effort = tasks_effort(s->tasks, s->task);
   assert(effort->spent[row->account] != ACTIVITY_ENDED);
   effort->earned[row->account] += earned;
   const double all = (double)effort->earned[row->account];

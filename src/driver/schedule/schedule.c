@@ -60,6 +60,7 @@ struct leader {
   struct scheduler *sched;
   struct job_tasks *tasks; /* the scheduler's */
   uint32_t task;
+  struct job_run run;
   uint32_t waiting;     /* the other tasks, when it began */
   double overtime;      /* when it begins; 0: never, or it has been */
   uint64_t shared_cost; /* its likely cost when it last shared its core */
@@ -73,7 +74,7 @@ struct leader {
 };
 
 static struct job_effort *effort_of(const struct leader *l) {
-  return &l->tasks->at[l->task].effort;
+  return tasks_effort(l->tasks, l->task);
 }
 
 /* Along its critical path. Its work is that of one partition or rank, but its statistics are
@@ -213,7 +214,7 @@ static void work_in_pause(struct leader *l) {
   if (l->work >= l->due)
     plan_ahead(l);
   cores_update(sched);
-  l->tasks->leader->wants_more_ranks = wants_more_ranks(l);
+  l->run.request.wants_more_ranks = wants_more_ranks(l);
   if (is_overtime(l))
     hold_overtime(l);
   cores_start_slices(sched, false);
@@ -253,7 +254,7 @@ static bool pause_leader(void *leader, const struct search_stats *stats, uint64_
   guarded(l, work_in_pause);
   *due = l->due;
   return !sched->stop->has_failed_fast && waiting_needs_leader(l->tasks) && !l->wants_threads &&
-         !l->tasks->leader->wants_more_ranks &&
+         !l->run.request.wants_more_ranks &&
          !settings_distrust(l->tasks->settings, l->tasks->leader);
 }
 
@@ -306,6 +307,7 @@ static bool begin_leader(struct scheduler *sched, struct job_run *run) {
     if (!tasks_is_open(sched->tasks, run->request.task))
       return false;
   }
+  run->request.wants_more_ranks = false;
   return job_run_begin(sched->job, run);
 }
 
@@ -318,27 +320,27 @@ void schedule_lead(struct scheduler *sched, uint32_t task, double seconds) {
                      .task = task,
                      .waiting = waiting,
                      .overtime = overtime_of(sched, task, waiting)};
-  struct job_run run = {
-      .request = {
-          .task = task, .stage = PLAN_MAIN, .role = ATTEMPT_LEADING, .seconds = seconds}};
+  struct job_run *run = &l.run;
+  run->request = (struct job_request){
+      .task = task, .stage = PLAN_MAIN, .role = ATTEMPT_LEADING, .seconds = seconds};
   if (plan_allows_nesting(sched->plan) &&
       (tasks_count_open(sched->tasks) > 1 || plan_chooses_methods(sched->plan))) {
-    run.request.pause = (struct search_pause_options){.call = pause_leader, .context = &l};
-    run.request.spare_cores = cores_to_spare(sched, waiting);
+    run->request.pause = (struct search_pause_options){.call = pause_leader, .context = &l};
+    run->request.spare_cores = cores_to_spare(sched, waiting);
   } else if (sched->plan->threads.is_automatic && sched->tasks->at[task].partitions > 0) {
-    run.request.pause = (struct search_pause_options){.call = watch_width, .context = &l};
+    run->request.pause = (struct search_pause_options){.call = watch_width, .context = &l};
   }
-  while (begin_leader(sched, &run)) {
+  while (begin_leader(sched, run)) {
     cores_assign(sched);
     cores_start_slices(sched, false);
     cpu_charge(&sched->cpu, JOB_LEADERS);
-    job_run_search(&run);
+    job_run_search(run);
     guarded(&l, collect_all);
     cpu_charge(&sched->cpu, JOB_OTHER);
-    if (job_run_end(sched->job, &run))
+    if (job_run_end(sched->job, run))
       break;
-    if (sched->plan->ranks != NULL && run.request.spare_cores > 0)
-      run.request.spare_cores = cores_to_spare(sched, waiting);
+    if (sched->plan->ranks != NULL && run->request.spare_cores > 0)
+      run->request.spare_cores = cores_to_spare(sched, waiting);
   }
   cores_update(sched);
 }

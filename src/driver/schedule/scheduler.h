@@ -25,8 +25,8 @@ struct sets_timing {       /* of a session of the symbolic engine (symbolic.c) *
 struct scheduler {
   /* Set by the caller: the job, and the parts of it that the scheduler uses. */
   struct job *job;
-  struct plan *plan;
-  struct checkpoint *checkpoint;
+  const struct plan *plan;
+  const struct checkpoint *checkpoint;
   struct job_tasks *tasks;
   struct job_stop *stop;
   struct job_costs *costs;

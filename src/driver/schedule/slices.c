@@ -18,13 +18,9 @@ static const double WAIT_SECONDS = 0.002; /* between two looks at the rest of th
 
 /* ---- accounts ---- */
 
-static uint64_t *account_of(const struct activity_row *row, const struct activity_slice *s) {
-  return &s->tasks->at[s->task].effort.spent[row->account];
-}
-
 static void charge(const struct activity_row *row, const struct activity_slice *s,
                    uint64_t cost) {
-  uint64_t *spent = account_of(row, s);
+  uint64_t *spent = &tasks_effort(s->tasks, s->task)->spent[row->account];
   *spent = cost == ACTIVITY_ENDED || *spent == ACTIVITY_ENDED ? ACTIVITY_ENDED : *spent + cost;
 }
 
@@ -78,7 +74,7 @@ static struct beside *first_due(const struct scheduler *sched, uint64_t work) {
 
 /* A spare core has cost the leader nothing, so what it could not do is not repeated. */
 static void repeat_in_pause(struct scheduler *sched, struct beside *taken) {
-  sched->tasks->at[taken->slice.task].outgrows_part[taken->row->account] = true;
+  tasks_effort(sched->tasks, taken->slice.task)->outgrows_part[taken->row->account] = true;
   tasks_drop(sched->tasks, taken->search.run.attempt);
   if (taken->slice.phase != ACTIVITY_SPARE && !stop_is_due(sched->stop))
     bounded_nest(sched, &taken->search);

@@ -55,16 +55,15 @@ static bool is_under_way(const struct job_sets *sets) {
 }
 
 /* True if the engine has found about 2^bits times as many states as the leader, or more. */
-static bool leads_by(const struct reporter *reporter, const struct search_sets *sets,
-                     int bits) {
-  return sets->log2 >= log2((double)reporter->shown.stored + 1) + bits;
+static bool leads_by(const struct scheduler *sched, const struct search_sets *sets, int bits) {
+  return sets->log2 >= log2((double)sched->costs->latest.stored + 1) + bits;
 }
 
 static bool holds_compiler(const struct scheduler *sched) {
   if (sched->sets->state != SETS_BESIDE || sched->plan->threads.n > 2)
     return false;
   const struct search_sets sets = symbolic_progress(sched->sets->engine).sets;
-  return sets.work < (leads_by(sched->reporter, &sets, LEAD_BITS) ? LEADING_WORK : EARLY_WORK);
+  return sets.work < (leads_by(sched, &sets, LEAD_BITS) ? LEADING_WORK : EARLY_WORK);
 }
 
 /* ---- changes of state ---- */
@@ -270,7 +269,7 @@ static bool is_short_of_memory(const struct plan *plan) {
 
 static void yield_memory(struct scheduler *sched) {
   const struct search_sets sets = symbolic_progress(sched->sets->engine).sets;
-  if (leads_by(sched->reporter, &sets, LEAD_BITS))
+  if (leads_by(sched, &sets, LEAD_BITS))
     work_for(sched, PATIENCE * sets.work);
   if (is_under_way(sched->sets))
     stop(sched, SETS_YIELDED);
@@ -283,7 +282,7 @@ static void borrow_cores(struct scheduler *sched) {
   const uint64_t own = sets.work - timing->returned_at;
   const uint64_t lent = timing->lent < EARLY_LENT ? EARLY_FACTOR * own : own / LATE_PART;
   if (symbolic_wanted_cores(sched->sets->engine) <= sched->cores.racers ||
-      !leads_by(sched->reporter, &sets, FAR_BITS) || sets_is_forced("last")) {
+      !leads_by(sched, &sets, FAR_BITS) || sets_is_forced("last")) {
     timing->returned_at = sets.work;
   } else if (lent >= scale_threshold(LENT_WORK)) {
     timing->lent += lent;
@@ -335,9 +334,8 @@ static void let_racers_catch_up(struct scheduler *sched) {
 /* A search on disk may go on for hours. So if the engine has yielded with more states than the
  * leader has now, it first gets the memory that the leader has freed, and time to fill it. */
 static void use_freed_memory(struct scheduler *sched) {
-  sched->tasks->has_freed_memory = false;
-  if (sched->sets->state != SETS_YIELDED ||
-      !leads_by(sched->reporter, &sched->sets->stats.sets, 0))
+  sched->costs->has_freed_memory = false;
+  if (sched->sets->state != SETS_YIELDED || !leads_by(sched, &sched->sets->stats.sets, 0))
     return;
   const uint64_t earlier = sched->sets->stats.sets.work;
   begin(sched);
@@ -348,7 +346,7 @@ static void use_freed_memory(struct scheduler *sched) {
 
 /* Each step may change the state for the next. */
 static void update(struct scheduler *sched) {
-  if (sched->tasks->has_freed_memory)
+  if (sched->costs->has_freed_memory)
     use_freed_memory(sched);
   if (sched->tasks->settings->leads_alone) {
     if (is_under_way(sched->sets))

@@ -10,14 +10,14 @@
 
 /* The turns of all phases continue one search. Only the methods that the plan chooses are known
  * to continue after a suspension. */
-static struct attempt **slot_of(struct job_tasks *tasks, uint32_t task) {
+static struct attempt *const *slot_of(const struct job_tasks *tasks, uint32_t task) {
   return stages_may_probe(tasks->plan, &tasks->plan->task[task])
              ? &tasks->at[task].suspended[JOB_TURNS]
              : NULL;
 }
 
 static uint32_t shares(const struct activity_slice *s) {
-  struct scheduler *sched = s->sched;
+  const struct scheduler *sched = s->sched;
   if (s->phase == ACTIVITY_SPARE &&
       (slot_of(sched->tasks, s->task) == NULL ||
        beside_uses_slot(sched->beside, slot_of(sched->tasks, s->task)) ||

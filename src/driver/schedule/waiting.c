@@ -16,7 +16,7 @@
 
 static uint32_t leading_task(const struct job_tasks *tasks) {
   assert(tasks->leader != NULL);
-  return (uint32_t)(tasks->leader->task - tasks->plan->task);
+  return attempt_task(tasks->leader);
 }
 
 static uint64_t riders_left(const struct job_tasks *tasks) {

@@ -76,7 +76,7 @@ static enum net_answer answer_of(const struct session_purpose *p,
 
 static void take_query(struct job_sets *sets, const struct session_purpose *p,
                        const struct symbolic_answer *answer) {
-  struct net_queries *q = &sets->plan->queries;
+  struct net_queries *q = &sets->nets->plan->queries;
   const bool is_decided =
       answer->verdict == SYMBOLIC_HOLDS || answer->verdict == SYMBOLIC_FAILS;
   if (!is_decided || p->query->answer != NET_UNKNOWN || p->query->is_withdrawn ||

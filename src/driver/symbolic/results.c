@@ -27,7 +27,6 @@ static void take_violation(struct job_sets *sets, uint32_t task,
   stats.sets.is_shortest = answer->is_shortest;
   if (!session_reopens(sets->tasks, task))
     return;
-  tasks_drop_witness(sets->tasks, task);
   struct sharing_witness *w = sharing_add_witness(sets->tasks, task, &answer->path);
   if (w == NULL)
     return;

@@ -148,8 +148,8 @@ static enum symbolic_kind kind_of(const struct net_query *query) {
   return query->statistic == NET_FIRINGS ? SYMBOLIC_EVENTS : SYMBOLIC_MAXIMUM;
 }
 
-static void nets_add_queries(struct job_tasks *tasks, struct session *s) {
-  struct net_queries *q = &tasks->plan->queries;
+static void nets_add_queries(const struct job_tasks *tasks, struct session *s) {
+  const struct net_queries *q = &tasks->plan->queries;
   for (uint32_t i = 0; i < q->n; i++) {
     struct net_query *query = &q->query[i];
     if (!nets_may_answer(tasks, query))
@@ -330,7 +330,7 @@ static void add_claim(const struct plan *plan, struct session *s, uint32_t task)
 /* Gives the safety question to a task without a claim, if that is not done or can be reopened.
  * A task that is not needed yet still takes a violation, but the run remains `is_for_claims`:
  * it need not decide safety. */
-static void add_safety(struct job_tasks *tasks, struct session *s, uint32_t task) {
+static void add_safety(const struct job_tasks *tasks, struct session *s, uint32_t task) {
   const struct plan *plan = tasks->plan;
   const struct plan_task *t = &plan->task[task];
   const bool is_wanted = session_may_answer(tasks, task);
@@ -343,7 +343,7 @@ static void add_safety(struct job_tasks *tasks, struct session *s, uint32_t task
     nets_add_flaws(plan, s, task);
 }
 
-static void add_questions(struct job_sets *sets, struct session *s) {
+static void add_questions(const struct job_sets *sets, struct session *s) {
   const struct plan *plan = sets->plan;
   const size_t n = (size_t)plan->n_tasks + plan->queries.n + NETS_FLAW_QUESTIONS + 1;
   s->options.question = s->question =
@@ -456,7 +456,7 @@ void session_checkpoint(struct job_sets *sets) {
 static bool goes_on(void *context) {
   struct job_sets *sets = context;
   if (sets->tasks->leader == NULL)
-    sets->reporter->shown = symbolic_progress(sets->engine);
+    sets->costs->latest = symbolic_progress(sets->engine);
   reporter_update_now(sets->reporter);
   if (sets->session->writes_checkpoints && !stop_is_due(sets->stop) &&
       clock_now() >= sets->checkpoint->last + sets->plan->search.checkpoint.seconds)

@@ -65,7 +65,7 @@ struct sets_saved {     /* in checkpoints (job/job_file.c) */
 struct job_sets {
   /* Set by the caller: the job, and the parts of it that the engine uses. */
   struct job *job;
-  struct plan *plan;
+  const struct plan *plan;
   struct checkpoint *checkpoint;
   struct variants *variants;
   struct job_tasks *tasks;
