@@ -72,7 +72,7 @@ PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/pl
                              "driver/attempt/judge.c",
                              "driver/nets/soundness.c", "search/shorten/around.c", "search/shorten/shorten.c"},
            "driver/job/state.h": {"driver/job", "driver/state.h", "driver/exploration.c", "driver/summary.c",
-                                  "driver/follow.c", "driver/job_file.c", "driver/runner.c", "driver/vacuity/conditions.c"},
+                                  "driver/follow.c", "driver/job_file.c", "driver/runner.c"},
            "driver/state.h": {"driver/driver.c", "driver/passes.c", "driver/readings.c"}}
 SYSTEM = "base/system"
 # Only this file starts child processes, through SYSTEM.

@@ -257,9 +257,8 @@ static struct attempt *summarise(struct driver *d) {
 
 /* A failed audit in these tests withdraws proofs, and with them the findings about them. */
 static void test_vacuity(struct driver *d) {
-  const uint32_t failures = d->job.n_failures;
   schedule_close(&d->scheduler);
-  if (d->job.n_failures != failures) {
+  if (d->job.audit.has_withdrawn) {
     d->vacuity.n = 0;
     summarise(d);
     record_costs(d);

@@ -12,7 +12,6 @@
 #include "search/frontier/frontier.h"
 #include "search/gate.h"
 #include "search/measure/measure.h"
-#include "ts/product/invariant.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -114,20 +113,14 @@ static void set_measure(struct asking *k, struct attempt *a) {
 }
 
 /* The client's claims are riders for partial order reduction and for its audit. */
-static void show_claims(const struct exploration *x, struct attempt *a) {
+static void show_claims(const struct asking *k, struct attempt *a) {
+  const struct exploration *x = k->x;
   const struct loaded *l = a->variant->loaded;
-  if (x->n_claims == 0 || a->search.reduce.kind == NULL)
-    return;
-  const struct claim **claim = ARENA_ARRAY(l->arena, x->n_claims, const struct claim *);
-  for (uint32_t i = 0; i < x->n_claims; i++) {
+  const struct claim **claim = ARENA_ARRAY(k->arena, x->n_claims, const struct claim *);
+  for (uint32_t i = 0; i < x->n_claims; i++)
     claim[i] = &l->ts->shape->claim[x->claim[i]];
-    if (i < SEARCH_MAX_OBSERVED)
-      a->riders.claim[i] = claim[i];
-  }
-  a->riders.view = invariant_view_atoms(l->ts, l->ts->shape, claim, x->n_claims, l->budget);
-  if (a->riders.view == NULL)
+  if (!attempt_show_claims(a, claim, x->n_claims))
     arena_fail(l->arena);
-  a->system.ts = a->riders.view;
 }
 
 /* ---- the result ---- */
@@ -239,7 +232,7 @@ static bool search_model(struct asking *k) {
     return true;
   }
   q->begins(q->context, a->variant);
-  show_claims(x, a);
+  show_claims(k, a);
   a->system.ts =
       (struct ts *)(uintptr_t)restricted_open(a->system.ts, q->restriction, k->arena);
   set_methods(k, a->system.ts, &a->search);

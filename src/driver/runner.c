@@ -172,7 +172,6 @@ bool runner_run(struct scheduler *sched) {
   }
   schedule_finish(sched);
   progress_end(&sched->reporter->line);
-  job_settle_errors(sched->job);
-  job_write_witnesses(sched->job);
+  job_finish(sched->job);
   return !sched->stop->is_refused;
 }

@@ -64,14 +64,18 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   const struct claim *claim = plan_claim_for(a->plan, a->task, l, a->search.engine);
   a->system.ignores_fairness = a->drops_fairness;
   *refusal = system_open(&a->system, l, a->uses_closure ? claim->closure : claim);
-  if (*refusal != NULL || !system_wrap(&a->system, l))
+  if (*refusal != NULL)
+    return false;
+  a->outcome.shape = a->system.base->shape;
+  a->outcome.system = l->ts->shape;
+  attempt_clear_result(a);
+  if (a->role == ATTEMPT_ASIDE) /* the command's options are for its tasks */
+    return true;
+  if (!system_wrap(&a->system, l))
     return false;
   const struct option_value *order = &a->plan->o->value[OPTION_ORDER];
   a->outcome.order = order->given ? order->text : a->search.order.kind->name;
   a->outcome.is_partial = !plan_covers(claim, &a->search);
-  a->outcome.shape = a->system.base->shape;
-  a->outcome.system = l->ts->shape;
-  attempt_clear_result(a);
   set_options(a);
   struct ts_memory *memory = ts_watched_memory(l->ts);
   if (memory != NULL && memory->external == NULL && !a->plan->o->is_for_spin)
@@ -99,6 +103,33 @@ bool attempt_follow_paths(struct attempt *a, struct ts_paths paths) {
     return false;
   a->outcome.shape = a->system.base->shape;
   return true;
+}
+
+bool attempt_show_claims(struct attempt *a, const struct claim **claim, uint32_t n) {
+  const struct loaded *l = a->variant->loaded;
+  struct riders *r = &a->riders;
+  r->shown = claim;
+  r->n_shown = n;
+  if (n == 0 || a->search.reduce.kind == NULL || a->system.ts->shape->control == NULL)
+    return true;
+  r->view = invariant_view_atoms(a->system.ts, l->ts->shape, claim, n, l->budget);
+  a->system.ts = r->view != NULL ? r->view : a->system.ts;
+  return r->view != NULL;
+}
+
+static bool is_affordable(void *attempt, const struct search_stats *stats, uint64_t work,
+                          uint64_t *due) {
+  const struct attempt *a = attempt;
+  if (work < *due)
+    return true;
+  *due = work + a->allowed_step;
+  return search_cost(a->system.ts->shape, stats, work) < a->allowed_cost;
+}
+
+void attempt_allow(struct attempt *a, uint64_t cost, uint64_t step) {
+  a->allowed_cost = cost;
+  a->allowed_step = step;
+  a->search.pause = (struct search_pause_options){.call = is_affordable, .context = a};
 }
 
 /* ---- the search ---- */
@@ -261,7 +292,7 @@ static void search_wave(struct attempt *a, struct runs *runs, struct swarm_run *
 /* How many of the runs are made at once; 0 if they are no swarm. */
 static uint32_t width_of(const struct attempt *a, uint32_t all) {
   const struct plan_threads *threads = &a->plan->threads;
-  if (!threads->is_swarm)
+  if (!threads->is_swarm || a->role == ATTEMPT_ASIDE)
     return 0;
   if (ranks_of_swarm(a) != NULL)
     return bits_min32(a->plan->ranks->n, all);
@@ -272,7 +303,8 @@ static uint32_t width_of(const struct attempt *a, uint32_t all) {
  * one finds an error or is exact. A model with external state gets only one. */
 bool attempt_search(struct attempt *a, bool is_tentative) {
   const struct loaded *l = a->plan->loaded;
-  const uint32_t all = (uint32_t)a->plan->o->value[OPTION_RUNS].number;
+  const uint32_t all =
+      a->role == ATTEMPT_ASIDE ? 1 : (uint32_t)a->plan->o->value[OPTION_RUNS].number;
   const uint32_t width = width_of(a, all);
   struct swarm_run *wave = width == 0 ? NULL : ARENA_ARRAY(l->arena, width, struct swarm_run);
   struct runs runs = {.run = all == 1 ? &a->only_run

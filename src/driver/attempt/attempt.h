@@ -20,6 +20,7 @@ enum attempt_role {
   ATTEMPT_RESTORED, /* likewise, read from a checkpoint */
   ATTEMPT_LEADING,  /* it shows its progress and writes checkpoints; others run in its pauses */
   ATTEMPT_NESTED,   /* it begins and ends in such pauses, and may run beside it in between */
+  ATTEMPT_ASIDE,    /* it searches a model that is derived from the job's, and has no task */
   ATTEMPT_FOLLOWING /* it is another rank's part of a search of rank 0 */
 };
 
@@ -56,6 +57,7 @@ struct attempt {
   uint64_t bytes;                     /* that this takes */
   struct cluster_failure failure;     /* of any rank; the result is then invalid */
   struct attempt_descent descent;
+  uint64_t allowed_cost, allowed_step; /* see attempt_allow() */
   /* Set after a violation. */
   struct ts_paths paths; /* that the events of the trail name, as it was found */
   struct replay replay;
@@ -86,6 +88,13 @@ bool attempt_open(struct attempt *, const char **refusal);
 /* Makes the system one that follows these paths, if there are any. They must outlive the
  * attempt. False if memory ran out. */
 bool attempt_follow_paths(struct attempt *, struct ts_paths);
+/* Names the claims that the search tests in each state, for its audit. Under partial order
+ * reduction, it then runs on a view in which their atoms are visible. The array must outlive
+ * the attempt. False if memory ran out. */
+bool attempt_show_claims(struct attempt *, const struct claim **, uint32_t n);
+/* Makes the search end once it has had this cost, which it examines after each `step` of work.
+ */
+void attempt_allow(struct attempt *, uint64_t cost, uint64_t step);
 /* Runs the search, or all those of --runs. A tentative search, which the caller may abandon,
  * makes no estimates if memory runs out. False if the result is invalid because the model must
  * be recompiled, as when the state has too few process slots. A single tentative search writes

@@ -15,7 +15,10 @@ struct sharing_witness;
 struct riders {
   uint64_t all; /* whose atoms are visible; observer.watched are those still to be tested */
   uint64_t exchanged; /* by the symmetry group, so that a state refutes all of them or none */
-  const struct claim *claim[SEARCH_MAX_OBSERVED];
+  const struct claim *claim[SEARCH_MAX_OBSERVED];  /* by bit */
+  const struct claim *listed[SEARCH_MAX_OBSERVED]; /* the same claims without gaps */
+  const struct claim **shown;                      /* see attempt_show_claims() */
+  uint32_t n_shown;
   const struct ts *model;
   bool is_of_product; /* the states that are searched begin with the carrier's claim */
   struct ts *view;    /* the system with their atoms visible; NULL: nothing is reduced */

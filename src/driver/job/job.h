@@ -9,6 +9,8 @@
 
 #include "driver/job/tasks.h"
 
+#include "search/symbolic/symbolic.h"
+
 struct job; /* see state.h */
 
 struct job_request {
@@ -66,13 +68,25 @@ void job_connect(struct job *, struct attempt *);
 /* Opens an attempt without searching, and makes it the active one; NULL on failure, which
  * job_fail() records. */
 struct attempt *job_begin(struct job *, const struct job_request *, const struct variant_key *);
+/* Likewise for a search whose methods the caller sets, and whose result is for no task. The
+ * caller drops it. NULL if memory ran out. */
+struct attempt *job_begin_aside(struct job *, struct variant *);
+
+/* job_aside.c. These search for such an attempt, audit it, and return true for a proof. */
+
+/* The proof is that no state has an error. The progress line shows the title. */
+bool job_prove(struct job *, struct attempt *, const char *title);
+/* Gives the symbolic engine about this much work. The proof is that the attempt's claims
+ * (attempt_show_claims()) hold; those that may fail are replaced by NULL. The result's limit is
+ * SEARCH_ABANDONED if the work has run out. */
+bool job_prove_on_sets(struct job *, struct attempt *, struct symbolic_options, uint64_t work);
 
 /* job_audit.c */
 
 /* Warns that a fact has failed and these methods go unused, and puts that into the report. */
 void job_note_failure(struct job *, const char *complaint, const char *methods);
-/* Reports that an abstraction has failed an audit, rules all out, and reopens the tasks that
- * they have proved. */
+/* Reports that an abstraction has failed an audit, rules all out, and takes back their
+ * proofs as job_distrust() does. */
 void job_distrust_abstraction(struct job *, const char *complaint);
 
 /* job_keep.c */

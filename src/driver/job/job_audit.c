@@ -2,14 +2,15 @@
  * reductions whose facts fail. See job.h and state.h.
  *
  * A counterexample needs no audit, since it is replayed in the unreduced model. A fact belongs
- * to the model and not to one search, so its failure also reopens the tasks that were verified
- * with the same reduction.
+ * to the model and not to one search, so its failure also takes back the proofs that used the
+ * same reduction.
  *
  * Any proof of a compiled model is also compared with the interpreter. If the two disagree, it
  * is unknown which is right, and no task is verified.
  */
 #include "driver/job/state.h"
 
+#include "base/bits.h"
 #include "search/reduce/reduce.h"
 #include "ts/check/audit.h"
 #include "ts/facts.h"
@@ -56,7 +57,7 @@ bool job_audits(const struct job *job, const struct attempt *a) {
   const struct loaded *l = job->plan->loaded;
   if (v[OPTION_NO_AUDIT].given || loaded_runs_c(l))
     return false;
-  if (v[OPTION_CHECK].given || v[OPTION_SELF_CHECK].given)
+  if (a->role != ATTEMPT_ASIDE && (v[OPTION_CHECK].given || v[OPTION_SELF_CHECK].given))
     return l->checked != 0 && a->task->claim == TS_NONE;
   return attempt_assumptions(a) != 0 ||
          (a->stage == PLAN_FIRST && a->role == ATTEMPT_LEADING && is_interpreted(job->plan, a));
@@ -64,19 +65,27 @@ bool job_audits(const struct job *job, const struct attempt *a) {
 
 /* ---- after a failure ---- */
 
-/* The answers to queries are not reopened: the slice of each has facts of its own. */
-static void reopen_distrusted(struct job *job) {
+/* Reopens their tasks or, if no search can follow, makes them inconclusive; summary.c does that
+ * after a disagreement. The answers to queries stay: the slice of each has facts of its own. */
+static void take_back_proofs(struct job *job) {
   job->n_failures++;
   const uint32_t n = job->plan->queries.n > 0 ? 0 : job->plan->n_tasks;
-  for (uint32_t i = 0; i < n; i++)
-    if (job->tasks.at[i].is_done &&
-        job->tasks.at[i].attempt->result.error.kind == SEARCH_NO_ERROR &&
-        (job->audit.has_disagreement ||
-         settings_distrust(&job->settings, job->tasks.at[i].attempt)))
+  for (uint32_t i = 0; i < n; i++) {
+    const struct attempt *a = job->tasks.at[i].attempt;
+    if (!job->tasks.at[i].is_done || a->result.error.kind != SEARCH_NO_ERROR)
+      continue;
+    const bool is_distrusted = settings_distrust(&job->settings, a);
+    if (!job->is_finished && (is_distrusted || job->audit.has_disagreement))
       tasks_reopen(&job->tasks, i);
+    else if (is_distrusted)
+      tasks_withdraw_proof(
+          &job->tasks, i,
+          "no error was found, but a reduction of this search has failed a later "
+          "audit: check again with --plan none and without --reduce");
+  }
 }
 
-static void record_failure(struct job *job, const char *complaint, const char *methods) {
+void job_note_failure(struct job *job, const char *complaint, const char *methods) {
   struct arena *arena = job->plan->loaded->arena;
   struct audit_summary *audit = &job->audit;
   const bool is_first = audit->switched_off == NULL;
@@ -85,46 +94,27 @@ static void record_failure(struct job *job, const char *complaint, const char *m
                                        is_first ? "" : ", ", methods);
   if (audit->failure == NULL)
     audit->failure = arena_printf(arena, "%s", complaint);
+  audit->has_withdrawn |= job->is_finished;
   progress_end(&job->reporter.line);
-}
-
-void job_note_failure(struct job *job, const char *complaint, const char *methods) {
-  record_failure(job, complaint, methods);
-  audit_summary_warn(complaint, methods, job->plan->o->messages);
+  audit_summary_warn(complaint, job->is_finished ? NULL : methods, job->plan->o->messages);
 }
 
 void job_distrust(struct job *job, const struct attempt *a, enum check_fact fact,
                   const char *complaint) {
-  const unsigned blamed = job_blame(attempt_assumptions(a), fact);
+  const unsigned used = attempt_assumptions(a);
+  const unsigned blamed = used & relying[fact] ? used & relying[fact] : used;
   const bool disagrees = fact == CHECK_MEANING;
   job->audit.has_disagreement |= disagrees;
   job->settings.distrusted |= disagrees ? 0 : blamed;
   job_note_failure(job, complaint, disagrees ? NULL : ts_reductions_text(blamed, " and ").at);
-  reopen_distrusted(job);
+  take_back_proofs(job);
 }
 
 void job_distrust_abstraction(struct job *job, const char *complaint) {
   if (!job->settings.distrusts_abstraction)
     job_note_failure(job, complaint, "abstraction");
   job->settings.distrusts_abstraction = true;
-  reopen_distrusted(job);
-}
-
-unsigned job_blame(unsigned used, enum check_fact fact) {
-  return used & relying[fact] ? used & relying[fact] : used;
-}
-
-void job_withdraw(struct job *job, const char *complaint, const char *methods) {
-  job->n_failures++;
-  job->audit.has_withdrawn = true;
-  record_failure(job, complaint, methods);
-  audit_summary_warn(complaint, NULL, job->plan->o->messages);
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    if (job->tasks.at[i].is_done && settings_distrust(&job->settings, job->tasks.at[i].attempt))
-      tasks_withdraw_proof(
-          &job->tasks, i,
-          "no error was found, but a reduction of this search has failed a later "
-          "audit: check again with --plan none and without --reduce");
+  take_back_proofs(job);
 }
 
 /* ---- statements ---- */
@@ -161,23 +151,21 @@ static void compare_executed(struct job *job, const struct attempt *a) {
 
 /* ---- the audit of one search ---- */
 
-uint64_t job_audit_credit(const struct ts_shape *searched, const struct ts_shape *model,
-                          uint64_t cost) {
-  const uint64_t facts =
-      model->n_atoms + (model->facts == NULL ? 0 : facts_count(model->facts));
-  return (cost < MAX_COST ? cost : MAX_COST) /
-         (WORK_COST + ts_stride(searched) / BYTES_PER_COST + FACT_COST * facts);
-}
-
 static uint64_t credit_of(const struct plan *plan, const struct attempt *a, uint64_t base) {
   const struct ts_shape *shape = a->system.base->shape;
   const uint32_t threads =
       a->search.parallel.partitions > 0 ? a->search.parallel.partitions : 1;
-  const uint64_t tasks = 1 + (uint64_t)__builtin_popcountll(a->riders.all);
+  const uint64_t tasks = a->role == ATTEMPT_ASIDE
+                             ? plan->n_tasks
+                             : 1 + (uint64_t)__builtin_popcountll(a->riders.all);
   const uint64_t cost =
       base * tasks / plan->n_tasks +
       search_cost(shape, &a->result.stats, a->result.work) / SEARCH_PART / threads;
-  return job_audit_credit(shape, a->variant->loaded->ts->shape, cost);
+  const struct ts_shape *model = a->variant->loaded->ts->shape;
+  const uint64_t facts =
+      model->n_atoms + (model->facts == NULL ? 0 : facts_count(model->facts));
+  return MIN_OF(cost, MAX_COST) /
+         (WORK_COST + ts_stride(shape) / BYTES_PER_COST + FACT_COST * facts);
 }
 
 static struct audit_task task_of(struct job *job, const struct attempt *a) {
@@ -189,9 +177,9 @@ static struct audit_task task_of(struct job *job, const struct attempt *a) {
   const struct claim *claim = r->stats.sets.is_used ? NULL : a->system.base->shape->product_of;
   const uint64_t planned = job->plan->is_automatic ? job->costs.cost : 0;
   return (struct audit_task){
-      .subject = {l->ts, claim, a->riders.claim,
-                  a->riders.view != NULL ? SEARCH_MAX_OBSERVED : 0},
-      .n_riders = SEARCH_MAX_OBSERVED,
+      .subject = {l->ts, claim, a->riders.shown,
+                  a->riders.view != NULL ? a->riders.n_shown : 0},
+      .n_riders = a->riders.n_shown,
       .group = a->system.base->shape->renamings,
       .samples = r->samples,
       .has_sets = r->stats.por.is_used && reduce->secondary == NULL,
@@ -201,7 +189,7 @@ static struct audit_task task_of(struct job *job, const struct attempt *a) {
       .is_complete = r->guarantee == SEARCH_EXACT &&
                      (r->error.kind == SEARCH_NO_ERROR || a->search.keep_going),
       .errors_are_limits = loaded_net(l) != NULL,
-      .is_error_free = a->system.base->shape->product_of == NULL &&
+      .is_error_free = a->role != ATTEMPT_ASIDE && a->system.base->shape->product_of == NULL &&
                        r->verdict == SEARCH_VERIFIED && !a->search.ignores_assertions,
       .reached = all_reached(a),
       .is_deadlock_free = r->guarantee == SEARCH_EXACT && !a->is_restricted &&
@@ -218,16 +206,23 @@ static bool changes_model(const struct loaded *l) {
   return l->model != NULL && (l->model->applied != 0 || l->ts->shape->facts != NULL);
 }
 
-static void run_audit(struct job *job, const struct attempt *a, struct audit_result *result) {
+/* Without the unreduced model, a proof about conditions does not count. */
+static void run_audit(struct job *job, struct attempt *a, struct audit_result *result) {
   struct audit_task task = task_of(job, a);
   const struct loaded *l = a->variant->loaded;
-  struct variant *full =
-      changes_model(l) ? variants_take_brief(&job->variants, 0, a->variant->key.layout_size)
-                       : NULL;
+  const struct variant_key key = {.layout_size = a->variant->key.layout_size,
+                                  .is_brief = 1,
+                                  .conditions = a->variant->key.conditions};
+  struct variant *full = !changes_model(l) ? NULL
+                         : key.conditions
+                             ? variants_take(&job->variants, key, NULL)
+                             : variants_take_brief(&job->variants, 0, key.layout_size);
   task.unreduced = full != NULL ? full->loaded->ts : changes_model(l) ? NULL : l->ts;
   audit_run(&task, l->budget, result);
   if (task.unreduced == NULL)
     job->audit.missed++;
+  if (task.unreduced == NULL && key.conditions)
+    a->outcome.reason = LOADED_NO_MEMORY;
   variants_release(&job->variants, full);
 }
 
@@ -275,7 +270,7 @@ static void audit_plain(struct job *job, const struct attempt *a, struct audit_r
     audit_run(&task, a->variant->loaded->budget, result);
 }
 
-static void audit_search(struct job *job, const struct attempt *a) {
+static void audit_search(struct job *job, struct attempt *a) {
   struct audit_result result = {0};
   struct audit_summary *sum = &job->audit;
   const bool is_plain = !a->result.stats.por.is_used && !changes_model(a->variant->loaded) &&
@@ -287,7 +282,8 @@ static void audit_search(struct job *job, const struct attempt *a) {
     sum->missed++;
   if (is_plain ? result.failed == CHECK_NOTHING : !a->search.reduce.is_audited)
     return;
-  if (!is_plain && (a->result.samples != NULL || a->role == ATTEMPT_RESTORED))
+  if (!is_plain &&
+      (a->result.samples != NULL || a->role == ATTEMPT_RESTORED || a->role == ATTEMPT_ASIDE))
     run_audit(job, a, &result);
   if (result.sampled == 0 && result.failed == CHECK_NOTHING)
     sum->missed++;
@@ -304,7 +300,7 @@ bool job_audit(struct job *job, struct attempt *a) {
   job->audit.lacks_compiled |= a->result.verdict == SEARCH_VERIFIED &&
                                !job->plan->o->value[OPTION_NO_AUDIT].given &&
                                loaded_is_interpreted(a->variant->loaded);
-  if (job->plan->loaded->checked != 0 && a->result.samples != NULL)
+  if (a->variant->loaded->checked != 0 && a->result.samples != NULL)
     audit_checked(job, a);
   else if (needs_audit(a) && !settings_distrust(&job->settings, a) &&
            !job->audit.has_disagreement)
@@ -313,7 +309,7 @@ bool job_audit(struct job *job, struct attempt *a) {
     a->result.internal_error = "the interpreter and the compiled model disagree";
   samples_close(a->result.samples, a->result.budget);
   a->result.samples = NULL;
-  if (job->plan->loaded->checked == 0)
+  if (job->plan->loaded->checked == 0 && a->role != ATTEMPT_ASIDE)
     compare_executed(job, a);
   return !settings_distrust(&job->settings, a) ||
          (!needs_audit(a) &&

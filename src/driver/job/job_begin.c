@@ -249,14 +249,11 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->reduce.is_audited = job_audits(job, a);
 }
 
-struct attempt *job_begin(struct job *job, const struct job_request *request,
-                          const struct variant_key *key) {
-  assert(request->task < job->plan->n_tasks);
-  assert(!request->is_short || request->stage == PLAN_PROBE);
-  struct variant *variant =
-      variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
-  if (variant == NULL)
-    return job_fail(job, request, job->variants.status, job->variants.why);
+/* The attempt takes over one use of the variant. */
+static struct attempt *begin(struct job *job, const struct job_request *request,
+                             struct variant *variant) {
+  static const struct plan_task no_task = {.claim = TS_NONE};
+  const bool is_aside = request->role == ATTEMPT_ASIDE;
   struct attempt *a = budget_alloc(variant->loaded->budget, BUDGET_OTHER, sizeof *a);
   const char *refusal = NULL;
   if (a == NULL) {
@@ -264,7 +261,7 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
     return job_fail(job, request, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
   }
   *a = (struct attempt){.plan = job->plan,
-                        .task = &job->plan->task[request->task],
+                        .task = is_aside ? &no_task : &job->plan->task[request->task],
                         .stage = request->stage,
                         .role = request->role,
                         .variant = variant,
@@ -273,7 +270,8 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
                         .numbered = {.rerun = job->rerun, .is_wanted = job->writes_trail}};
   a->replay =
       (struct replay){.variants = &job->variants, .searched = variant, .claim = a->task->claim};
-  choose_methods(job, request, a);
+  if (!is_aside)
+    choose_methods(job, request, a);
   if (attempt_open(a, &refusal)) {
     tasks_activate(&job->tasks, a);
     return a;
@@ -287,6 +285,21 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
              refusal == NULL ? LOADED_NO_MEMORY : refusal);
   tasks_drop(&job->tasks, a);
   return NULL;
+}
+
+struct attempt *job_begin(struct job *job, const struct job_request *request,
+                          const struct variant_key *key) {
+  assert(request->task < job->plan->n_tasks);
+  assert(!request->is_short || request->stage == PLAN_PROBE);
+  struct variant *variant =
+      variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
+  return variant != NULL ? begin(job, request, variant)
+                         : job_fail(job, request, job->variants.status, job->variants.why);
+}
+
+struct attempt *job_begin_aside(struct job *job, struct variant *variant) {
+  variant->users++;
+  return begin(job, &(struct job_request){.role = ATTEMPT_ASIDE, .is_optional = true}, variant);
 }
 
 const char *job_begin_checkpoints(struct job *job, struct attempt *a) {

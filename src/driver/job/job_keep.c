@@ -16,15 +16,16 @@ static const double COMPARING_PART = 0.25;
 
 bool job_vouch(struct job *job, struct attempt *a) {
   const bool stands = job_audit(job, a);
-  tasks_effort(&job->tasks, attempt_task(a))->is_unaudited =
-      job->plan->o->value[OPTION_NO_AUDIT].given;
+  if (a->role != ATTEMPT_ASIDE)
+    tasks_effort(&job->tasks, attempt_task(a))->is_unaudited =
+        job->plan->o->value[OPTION_NO_AUDIT].given;
   a->outcome.evidence = stands && !settings_distrust(&job->settings, a) ? GATE_AUDITED : 0u;
   return stands;
 }
 
 void job_dispute(struct job *job, const char *complaint) {
   job->audit.has_disagreement = true;
-  job_note_failure(job, complaint, "the symbolic engine");
+  job_note_failure(job, complaint, job->is_finished ? NULL : "the symbolic engine");
 }
 
 /* A completed attempt that found the same error in the system (not in a claim), or NULL. */
@@ -150,7 +151,7 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   reporter_show(&job->reporter);
 }
 
-void job_settle_errors(struct job *job) {
+static void settle_errors(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
     struct attempt *a = job->tasks.at[i].attempt;
     if (job->tasks.at[i].is_done || a == NULL || a->result.error.kind == SEARCH_NO_ERROR)
@@ -163,7 +164,7 @@ void job_settle_errors(struct job *job) {
 }
 
 /* The first witness takes the name that --trail gives, unless a counterexample has. */
-void job_write_witnesses(struct job *job) {
+static void write_witnesses(struct job *job) {
   const struct plan *plan = job->plan;
   const bool is_named = plan->o->value[OPTION_TRAIL].given;
   bool takes_name = is_named && job->tasks.violation == NULL;
@@ -182,4 +183,10 @@ void job_write_witnesses(struct job *job) {
     takes_name = false;
     outputs_write_trail(plan, attempt_shown(a), a->system.base, &a->rerun, &a->outcome);
   }
+}
+
+void job_finish(struct job *job) {
+  settle_errors(job);
+  write_witnesses(job);
+  job->is_finished = true;
 }

@@ -23,6 +23,8 @@ void job_open(struct job *job) {
   external_prepare(plan);
   variants_open(&job->variants, l);
   job->variants.query = plan->queries.query;
+  job->variants.invariant = plan->invariant;
+  job->variants.n_invariants = plan->n_invariants;
   job->settings.layout_size = job->variants.first.key.layout_size;
   /* What a pilot observes is compiled into the model, or else added by a wrapper. */
   plan->methods.pilot.wraps = !loaded_is_compiled(l);

@@ -12,6 +12,7 @@
 #include "driver/attempt/judge.h"
 #include "driver/job/sets.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "search/frontier/frontier.h"
 
@@ -25,8 +26,9 @@ enum {
   /* The explicit search may have this cost for each event of the trail, up to the same limit.
    * So only a trail that is too long to read makes the user wait. */
   LEVELS_COST = 20000,
-  TIME_PART = 8,   /* of what --time leaves, at most; the replays need the rest */
-  LONG_TRAIL = 100 /* events; a shorter one does not pay for opening that search */
+  COST_WORK = 4096, /* the work between two looks at that cost */
+  TIME_PART = 8,    /* of what --time leaves, at most; the replays need the rest */
+  LONG_TRAIL = 100  /* events; a shorter one does not pay for opening that search */
 };
 
 bool job_has_shortest(const struct attempt *a) {
@@ -105,22 +107,6 @@ static bool suits_levels(const struct plan *plan, const struct attempt *a) {
          loaded_is_compiled(plan->loaded) && !loaded_runs_c(plan->loaded);
 }
 
-struct allowance {
-  const struct ts_shape *shape;
-  uint64_t cost;
-};
-
-/* The pause callback: ends the search once it has had its cost. */
-static bool may_go_on(void *allowance, const struct search_stats *stats, uint64_t work,
-                      uint64_t *due) {
-  enum { WORK_BETWEEN = 4096 };
-  const struct allowance *most = allowance;
-  if (work < *due)
-    return true;
-  *due = work + WORK_BETWEEN;
-  return search_cost(most->shape, stats, work) < most->cost;
-}
-
 /* Searches the attempt's own variant. The trail is taken as it was found, but only once judging
  * has shown that its error is real. */
 static void search_levels(struct job *job, struct attempt *a) {
@@ -133,12 +119,11 @@ static void search_levels(struct job *job, struct attempt *a) {
   const uint64_t most =
       SETS_FACTOR * search_shortening_cost(job->costs.cost / SETS_FACTOR, n_events);
   const uint64_t earned = (uint64_t)LEVELS_COST * n_events;
-  struct allowance allowance = {b->system.ts->shape, earned < most ? earned : most};
+  attempt_allow(b, MIN_OF(earned, most), COST_WORK);
   struct search_options *search = &b->search;
   search->order = (struct search_order_options){.kind = frontier_by_name("bfs")};
-  search->pause = (struct search_pause_options){.call = may_go_on, .context = &allowance};
   search->limit.deep = (struct search_deep_limit){0};
-  search->limit.seconds = seconds_for(SETS_FACTOR * allowance.cost);
+  search->limit.seconds = seconds_for(SETS_FACTOR * b->allowed_cost);
   if (job->stop.deadline > 0 && a->search.limit.seconds / TIME_PART < search->limit.seconds)
     search->limit.seconds = a->search.limit.seconds / TIME_PART;
   search->profile = NULL;

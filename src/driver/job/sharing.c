@@ -198,18 +198,15 @@ static uint64_t find_exchanged(const struct attempt *a, struct riders *r) {
   return bits_count(r->exchanged) == n ? 0 : r->exchanged;
 }
 
-/* Under partial order reduction, the attempt searches a view of the system in which the atoms
- * of `all` riders are visible. */
 bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
                     uint64_t watched) {
   const struct loaded *l = a->variant->loaded;
   const uint32_t carrier = attempt_task(a);
-  const struct claim *visible[SEARCH_MAX_OBSERVED];
   struct riders *r = &a->riders;
   uint32_t n = 0;
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     if ((all >> i & 1) && is_candidate(tasks->plan, sharing_task(tasks, carrier, i))) {
-      visible[n++] = r->claim[i] = claim_of(tasks->plan, sharing_task(tasks, carrier, i), l);
+      r->listed[n++] = r->claim[i] = claim_of(tasks->plan, sharing_task(tasks, carrier, i), l);
       r->all |= UINT64_C(1) << i;
     }
   if (n == 0)
@@ -224,9 +221,5 @@ bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
                                          .report = note_refuted,
                                          .context = a};
   a->search.observer = &r->observer;
-  if (a->search.reduce.kind == NULL || a->system.ts->shape->control == NULL)
-    return true;
-  r->view = invariant_view_atoms(a->system.ts, l->ts->shape, visible, n, l->budget);
-  a->system.ts = r->view != NULL ? r->view : a->system.ts;
-  return r->view != NULL;
+  return attempt_show_claims(a, r->listed, n);
 }

@@ -29,6 +29,7 @@ struct job {
   /* Of job_audit.c. */
   struct audit_summary audit;
   uint32_t n_failures;
+  bool is_finished;  /* see job_finish() */
   uint8_t *executed; /* by statement: some search has executed it */
 };
 
@@ -63,27 +64,17 @@ const char *job_begin_checkpoints(struct job *, struct attempt *);
 
 /* True if the attempt is to keep samples for an audit. */
 bool job_audits(const struct job *, const struct attempt *);
-/* The work that an audit can do at this cost, for a search of the model or of its product. */
-uint64_t job_audit_credit(const struct ts_shape *searched, const struct ts_shape *model,
-                          uint64_t cost);
 /* Audits an attempt that has just searched. False if it must be repeated. */
 bool job_audit(struct job *, struct attempt *);
-/* Reports that a fact of the attempt has failed, rules out the reductions that rely on it, and
- * reopens the tasks that they have proved. */
+/* Reports that a fact of the attempt has failed, and rules out the reductions that rely on it.
+ * The tasks that they have proved are reopened, or after job_finish() made inconclusive. */
 void job_distrust(struct job *, const struct attempt *, enum check_fact, const char *complaint);
-/* Those of the used reductions that a failure of this fact rules out. */
-unsigned job_blame(unsigned used, enum check_fact);
-/* For an audit that fails after the last search: reports it, and makes the proofs that are no
- * longer trusted inconclusive. `methods` is NULL if the job has a disagreement. */
-void job_withdraw(struct job *, const char *complaint, const char *methods);
 
 /* job_keep.c */
 
-/* After the searches: an open task whose search has found an error, but has not counted all, is
- * violated. */
-void job_settle_errors(struct job *);
-/* After the searches: writes the trails to the goals of --reachable. */
-void job_write_witnesses(struct job *);
+/* After the searches of the tasks: an open one whose search has found an error, but has not
+ * counted all, is violated, and the trails to the goals of --reachable are written. */
+void job_finish(struct job *);
 
 /* job_shorten.c */
 

@@ -10,27 +10,37 @@
 
 void variants_open(struct variants *v, struct loaded *l) {
   *v = (struct variants){
-      .first = {.key = {l->reductions, l->wants_control, l->ts->shape->process_slots, 0, 0},
+      .first = {.key = {l->reductions, l->wants_control, l->ts->shape->process_slots, 0, 0, 0},
                 .loaded = l},
       .parse_seconds = l->parse_seconds,
       .compile_seconds = l->compile_seconds};
 }
 
-/* Builds the variant from a fresh parse of the model or, for a net, by widening its
- * counters. */
+/* Builds the variant from a fresh parse of the model or, for a net with its own claims, by
+ * widening its counters. */
 static bool compile(struct variants *v, struct variant *variant) {
-  struct loaded *l = &variant->copy;
-  if (!loaded_is_compiled(v->first.loaded))
-    return loaded_widen(l, v->first.loaded, variant->key.layout_size,
-                        variant->key.slice == 0 ? NULL : &v->query[variant->key.slice - 1]);
-  if (!loaded_copy(l, v->first.loaded, v->ignores_deadline))
+  const struct variant_key *key = &variant->key;
+  struct loaded *l = &variant->copy, original = *v->first.loaded;
+  if (!loaded_is_compiled(&original) && !key->conditions)
+    return loaded_widen(l, v->first.loaded, key->layout_size,
+                        key->slice == 0 ? NULL : &v->query[key->slice - 1]);
+  original.reductions = key->reductions;
+  original.merges_unless_counted = false;
+  original.wants_control = key->control != 0;
+  original.is_brief = key->is_brief != 0;
+  if (key->layout_size != v->first.key.layout_size)
+    original.process_slots = key->layout_size;
+  if (key->conditions) {
+    original.how.lists_conditions = original.shares_searches = true;
+    original.how.backward = original.how.lists_predecessors = false;
+    original.how.condition = v->invariant;
+    original.how.n_conditions = v->n_invariants;
+    original.checked = 0;
+  }
+  if (!loaded_copy(l, &original, v->ignores_deadline))
     return false;
-  l->reductions = variant->key.reductions;
-  l->merges_unless_counted = false;
-  l->wants_control = variant->key.control != 0;
-  l->is_brief = variant->key.is_brief != 0;
-  if (variant->key.layout_size != v->first.key.layout_size)
-    l->process_slots = variant->key.layout_size;
+  if (key->conditions)
+    return loaded_compile(l, l->o, false);
   l->model->assumed = variant->assumed;
   const bool fine = loaded_compile(l, l->o, options_warn_truncation(l->o));
   l->model->assumed = NULL;
@@ -79,21 +89,21 @@ static struct variant *add(struct variants *v, struct variant_key key,
   return NULL;
 }
 
-static bool has_key(const struct variant *variant, struct variant_key key,
-                    const struct observed *assumed) {
-  return variant->loaded->ts != NULL && variant->assumed == assumed &&
-         memcmp(&variant->key, &key, sizeof key) == 0;
+/* Nets with their own claims differ only in layout_size and slice. */
+static bool has_key(const struct variants *v, const struct variant *variant,
+                    struct variant_key key, const struct observed *assumed) {
+  if (loaded_is_compiled(v->first.loaded) || key.conditions || variant->key.conditions)
+    return variant->loaded->ts != NULL && variant->assumed == assumed &&
+           memcmp(&variant->key, &key, sizeof key) == 0;
+  return variant->key.layout_size == key.layout_size && variant->key.slice == key.slice;
 }
 
-/* Nets differ only in layout_size and slice. */
 struct variant *variants_take(struct variants *v, struct variant_key key,
                               const struct observed *assumed) {
+  const bool has_several =
+      loaded_is_compiled(v->first.loaded) || loaded_net(v->first.loaded) != NULL;
   struct variant *variant = &v->first;
-  while (loaded_is_compiled(v->first.loaded) && variant != NULL &&
-         !has_key(variant, key, assumed))
-    variant = variant->next;
-  while (loaded_net(v->first.loaded) != NULL && variant != NULL &&
-         (variant->key.layout_size != key.layout_size || variant->key.slice != key.slice))
+  while (has_several && variant != NULL && !has_key(v, variant, key, assumed))
     variant = variant->next;
   if (variant == NULL)
     variant = add(v, key, assumed);

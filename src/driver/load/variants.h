@@ -15,6 +15,7 @@ struct variant_key {
   uint32_t layout_size; /* process slots; for a net, bits per counter (0: as loaded) */
   uint32_t slice;       /* of a net: 1 + the query whose slice it is; 0: the whole net */
   uint32_t is_brief;    /* 1: as in struct loaded */
+  uint32_t conditions;  /* 1: its claims are the conditions of the properties, for vacuity */
 };
 
 struct variant {
@@ -33,7 +34,9 @@ struct variant {
 struct variants {
   struct variant first;          /* the model as it was loaded */
   const struct net_query *query; /* those to which the keys refer */
-  bool ignores_deadline;         /* set while compiling for a result that is already known */
+  const char *const *invariant;  /* those of --invariant, which have conditions too */
+  uint32_t n_invariants;
+  bool ignores_deadline; /* set while compiling for a result that is already known */
   double parse_seconds, compile_seconds;
   int status; /* after a failure, as in struct loaded */
   char why[600];

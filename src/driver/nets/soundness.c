@@ -21,50 +21,40 @@ struct reduced {
   struct arena *arena;
   const struct workflow *workflow;
   const struct net_model *model;
-  struct flaws flaws;
-  struct search_result result;
+  struct variant variant;  /* has the reduced net in place of the original */
+  struct attempt *attempt; /* the search of that variant, or NULL */
+  bool is_sound;           /* the search has proved the reduced net sound */
 };
 
-static bool goes_on(void *context, const struct search_stats *stats) {
-  struct job_nets *nets = context;
-  progress_search(&nets->reporter->line, "the reduced net", stats,
-                  &(struct search_limit_options){0});
-  reporter_show(nets->reporter);
-  return !stop_is_due(nets->stop);
-}
-
-static void free_result(void *result) {
-  search_result_free(result);
-}
-
-/* An unbounded net is left to the ordinary search, which reports the place. */
+/* True if the search is complete. An unbounded net is left to the ordinary search, which
+ * reports the place. */
 static bool search(struct reduced *r, uint64_t max_states) {
-  struct loaded l = *r->nets->plan->loaded;
+  struct loaded *l = r->variant.loaded = &r->variant.copy;
   struct pump pump;
-  struct search_options options = {.engine = &engine_terminal,
-                                   .order.kind = frontier_by_name("bfs"),
-                                   .store.kind = store_by_name("full"),
-                                   .limit.states = max_states,
-                                   .parents = true,
-                                   .progress = goes_on,
-                                   .context = r->nets};
+  *l = *r->nets->plan->loaded;
+  l->ts = (struct ts *)&r->model->ts;
   if (r->model->shape->n_faults > 0 &&
       pump_find(r->model, PUMP_WORK, r->nets->stop->deadline, &pump)) {
-    budget_free(l.budget, BUDGET_OTHER, pump.event, pump_bytes(&pump));
+    budget_free(l->budget, BUDGET_OTHER, pump.event, pump_bytes(&pump));
     return false;
   }
-  l.ts = (struct ts *)&r->model->ts;
-  flaws_attach(&r->flaws, &l, &options);
-  r->result.budget = l.budget;
-  arena_at_close(r->arena, free_result, &r->result);
-  search_run_once(&r->model->ts, &options, l.budget, &r->result);
-  return r->result.limit == SEARCH_NO_LIMIT && r->result.internal_error == NULL;
+  struct attempt *a = r->attempt = job_begin_aside(r->nets->job, &r->variant);
+  if (a == NULL)
+    return false;
+  a->search = (struct search_options){.engine = &engine_terminal,
+                                      .order.kind = frontier_by_name("bfs"),
+                                      .store.kind = store_by_name("full"),
+                                      .limit.states = max_states,
+                                      .parents = true};
+  flaws_attach(&a->observers.flaws, l, &a->search);
+  r->is_sound = job_prove(r->nets->job, a, "the reduced net");
+  return a->result.limit == SEARCH_NO_LIMIT && a->result.internal_error == NULL;
 }
 
 /* The declared transitions of the original net that never fire. */
 static struct terminal_unseen find_dead(const struct reduced *r) {
   const struct net *net = loaded_net(r->nets->plan->loaded)->net;
-  const struct terminal_unseen *unseen = &r->flaws.terminal.anywhere;
+  const struct terminal_unseen *unseen = &r->attempt->observers.flaws.terminal.anywhere;
   const uint32_t n = r->model->net->n_transitions;
   bool *is_enabled = ARENA_ARRAY(r->arena, n, bool);
   bool *is_live = ARENA_ARRAY(r->arena, net->n_transition_groups, bool);
@@ -89,10 +79,10 @@ static void conclude_by_dead(const struct reduced *r) {
   struct attempt *a = answers_begin(r->nets, r->task, technique);
   if (a == NULL)
     return;
-  a->result.stats.stored = r->result.stats.stored;
-  a->result.stats.events = r->result.stats.events;
+  a->result.stats.stored = r->attempt->result.stats.stored;
+  a->result.stats.events = r->attempt->result.stats.events;
   if (dead.n == 0) {
-    answers_prove(r->nets, a, r->result.verdict == SEARCH_VERIFIED);
+    answers_prove(r->nets, a, r->is_sound);
     return;
   }
   const struct search_error error = {.kind = SEARCH_UNSOUND,
@@ -105,7 +95,7 @@ static void conclude_by_dead(const struct reduced *r) {
 }
 
 static void conclude_by_run(const struct reduced *r) {
-  const struct search_trail *trail = &r->result.error.trail;
+  const struct search_trail *trail = &r->attempt->result.error.trail;
   const uint32_t *transition = r->model->fire->transition;
   uint64_t n = 0;
   for (uint32_t i = 0; i < trail->n_events; i++)
@@ -117,7 +107,8 @@ static void conclude_by_run(const struct reduced *r) {
   for (uint32_t i = 0; i < trail->n_events; i++)
     length += workflow_expand(r->workflow, transition[trail->event[i].action], run + length);
   struct attempt *a = answers_begin(r->nets, r->task, technique);
-  if (a != NULL && answers_refute(r->nets, a, r->result.error, (struct net_run){run, length}))
+  if (a != NULL &&
+      answers_refute(r->nets, a, r->attempt->result.error, (struct net_run){run, length}))
     job_keep(r->nets->job, a, true);
 }
 
@@ -140,14 +131,15 @@ bool soundness_by_rules(struct shortcuts *s, uint64_t max_states) {
   if (r->workflow != NULL)
     r->model = net_open(workflow_net(r->workflow), &options, &why);
   if (r->model != NULL && search(r, max_states)) {
-    const struct search_error *error = &r->result.error;
+    const struct search_error *error = &r->attempt->result.error;
     if (error->kind == SEARCH_NO_ERROR ||
         (error->kind == SEARCH_UNSOUND && error->index % TS_FLAWS == TS_NEVER_FIRES))
       conclude_by_dead(r);
     else if (error->kind == SEARCH_UNSOUND || error->kind == SEARCH_INVARIANT)
       conclude_by_run(r);
   }
-  const bool has_ended = r->result.limit != SEARCH_MAX_STATES;
+  const bool has_ended = r->attempt == NULL || r->attempt->result.limit != SEARCH_MAX_STATES;
+  tasks_drop(s->nets->tasks, r->attempt);
   arena_close(arena);
   return has_ended;
 }
