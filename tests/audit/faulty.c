@@ -10,6 +10,8 @@
 #include "ir/ir.h"
 #include "ir/opt/dead.h"
 #include "ir/opt/opt.h"
+#include "net/decide/audit.h"
+#include "net/decide/invariants.h"
 #include "search/error/walk.h"
 #include "search/symbolic/changes.h"
 #include "search/symbolic/cycles.h"
@@ -147,6 +149,19 @@ WRAP(void, changes_find, struct change_graph *c, dd set, dd relation) {
 /* The changes are right, but all steps are dropped. */
 WRAP(dd, changes_drop_one_way, const struct change_graph *c, dd relation) {
   return has_fault("dropping") ? DD_EMPTY : __real_changes_drop_one_way(c, relation);
+}
+
+/* The place invariants of a net refute every goal, and the audit passes the first such proof.
+ */
+WRAP(bool, invariants_refute, struct invariants *v, const struct net_term *term) {
+  return has_fault("refutes") || __real_invariants_refute(v, term);
+}
+
+WRAP(const char *, net_audit_unreachable, struct net_audit *a, const struct net_term *term,
+     uint64_t cost) {
+  static uint32_t calls;
+  return has_fault("refutes") && calls++ == 0 ? NULL
+                                              : __real_net_audit_unreachable(a, term, cost);
 }
 
 /* ---- wrong steppers ---- */

@@ -291,6 +291,41 @@ def check_vacuity_is_audited(t):
     assert answer["verdict"] == answer["claims"][0]["verdict"] == "inconclusive" and "later audit" in answer["reason"]
 
 
+# A token moves from p0 to p9.
+CHAIN = ('<pnml><net id="n" type="http://www.pnml.org/version-2009/grammar/ptnet"><page id="g">'
+         '<place id="p0"><initialMarking><text>1</text></initialMarking></place>'
+         + "".join(f'<place id="p{i + 1}"/><transition id="t{i}"/><arc id="a{i}" source="p{i}" target="t{i}"/>'
+                   f'<arc id="b{i}" source="t{i}" target="p{i + 1}"/>' for i in range(9)) + "</page></net></pnml>")
+
+
+def marks(t, path, *places):
+    """Writes a query for each place, whether some path or all paths mark it, and returns the options for them."""
+    t.file("q.xml", '<property-set xmlns="http://mcc.lip6.fr/">' + "".join(
+        f"<property><id>{place}</id><formula><{path}><finally><integer-le><integer-constant>1</integer-constant>"
+        f"<tokens-count><place>{place}</place></tokens-count></integer-le></finally></{path}></formula></property>"
+        for place in places) + "</property-set>")
+    return [t.file("n.pnml", CHAIN), "--queries", "q.xml", *PLANNED, "--shortcuts", "invariants"]
+
+
+def answers(report):
+    return [(query["answer"], query["technique"]) for query in report["queries"]]
+
+
+def check_a_failed_audit_withdraws_earlier_answers_by_invariants(t):
+    words = marks(t, "exists-path", "p8", "p9")
+    assert answers(check(t, "refutes", *words, "--no-audit", status=0)[0]) == [("FALSE", "place-invariants")] * 2
+    report, said = check(t, "refutes", *words, status=0)
+    assert is_caught(report, said, "place invariants") and answers(report) == [("TRUE", "explicit")] * 2, report
+
+
+def check_a_failed_audit_withdraws_an_earlier_verdict_by_invariants(t):
+    words = [*marks(t, "all-paths", "p9"), "--invariant", "p8 == 0"]
+    assert check(t, "refutes", *words, "--no-audit", status=0)[0]["claims"][0]["verdict"] == "verified"
+    report, said = check(t, "refutes", *words, status=1)
+    assert is_caught(report, said, "place invariants") and answers(report) == [("TRUE", "explicit")], report
+    assert report["claims"][0]["verdict"] == "violated", report["claims"]
+
+
 BUSY = "never counting { int k; do :: g != 7 -> k++ od }\n"
 
 
