@@ -34,7 +34,7 @@ struct driver_result {
   const struct outcome *outcome; /* the overall verdict, and the search that decides it */
   /* A violation whose trail was written: `outcome`, unless a test expects that. Or NULL. */
   const struct outcome *with_trail;
-  const char *trail_command; /* replays that trail; or NULL */
+  const char *trail_command; /* replays the trail of `with_trail`; or NULL */
   bool is_unique;            /* ts_memory_is_unique() */
   /* Under weak memory: the verdict is inconclusive only for the bound on the buffers. */
   bool passes_within_bound;

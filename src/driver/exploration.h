@@ -17,7 +17,7 @@ struct exploration {
   /* Set by the caller; all others begin as zero. */
   struct loaded *original;          /* compiled without reductions and monitor */
   const struct ts_monitor *monitor; /* or NULL */
-  const uint32_t *claim;            /* indices of those whose atoms the client reads */
+  const uint32_t *claim;            /* indices of the claims whose atoms the client reads */
   uint32_t n_claims;
   double deadline;      /* or 0 */
   unsigned reductions;  /* enum ts_reduction; between searches, some may be removed */
@@ -38,7 +38,7 @@ enum exploration_order {
   EXPLORATION_BFS,
   EXPLORATION_DFS,
   EXPLORATION_FURTHEST, /* best-first, by the monitor's first number */
-  EXPLORATION_LATEST,   /* likewise, and then by its second */
+  EXPLORATION_LATEST,   /* best-first, by its first number and then by its second */
   EXPLORATION_SWEEP     /* with the first as the progress of the sweep-line */
 };
 
@@ -71,7 +71,7 @@ enum exploration_outcome {
 
 struct exploration_result {
   enum exploration_outcome outcome;
-  const char *limit; /* for the last two; else NULL */
+  const char *limit; /* why it is too large or has stopped; else NULL */
   bool lacks_slots;  /* the limit is layout_size */
   bool has_failed_event;
   uint64_t visited;

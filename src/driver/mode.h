@@ -10,7 +10,7 @@
 /* Whether a check gets the standard input of its command. */
 enum driver_input {
   DRIVER_INPUT_OWN,
-  DRIVER_INPUT_SHARED, /* after other checks */
+  DRIVER_INPUT_SHARED, /* other checks have had it before */
   DRIVER_INPUT_MISSING /* it runs in another rank */
 };
 
@@ -19,16 +19,16 @@ struct driver_mode { /* all zero: behave like `cairn check` */
    * the client must report it. */
   bool skips_cycles;
   bool omits_por;          /* the automatic plan keeps its other reductions */
-  bool starts_with_por;    /* the plan uses it in its first search too */
-  bool skips_shortening;   /* of counterexamples */
-  bool skips_plain_check;  /* after a violation under weak memory */
+  bool starts_with_por;    /* the plan's first search uses partial order reduction too */
+  bool skips_shortening;   /* counterexamples stay as they were found */
+  bool skips_plain_check;  /* a violation is not checked again without weak memory */
   bool needs_unreached;    /* as in struct loaded */
   bool ignores_assertions; /* as in struct search_options */
   /* The model is read without them too. An event reports only its first fault, so one that is
    * merely ignored would hide the violation of a trace. */
   bool omits_assertions;
-  enum search_siblings siblings; /* of a depth-first search */
-  struct search_deep_limit deep; /* of all searches but probes */
+  enum search_siblings siblings; /* the order of successors in a depth-first search */
+  struct search_deep_limit deep; /* limits all searches but probes */
   /* Numbered trails are named STEM.SUFFIX, STEM1.SUFFIX and so on, and replace any file that is
    * not an input, unless `keeps_trails`. NULL: their names derive from that of the first trail.
    */
@@ -47,7 +47,7 @@ struct driver_mode { /* all zero: behave like `cairn check` */
   void (*trail_written)(void *context, const char *path);
   enum driver_input input;
   uint32_t max_cores;             /* for automatic threads; 0: all */
-  atomic_bool *is_short_of_cores; /* with that: is set if the plan would use more */
+  atomic_bool *is_short_of_cores; /* is set if the plan would use more than `max_cores` */
   bool *withheld_trail;           /* if not NULL, this is set instead of writing a trail */
 };
 

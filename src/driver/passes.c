@@ -60,7 +60,7 @@ static struct buffers_pass choose_next_pass(const struct options *o, const struc
 
 struct passes {
   struct driver_request request; /* without the options that the passes choose */
-  struct driver *resumed;        /* stays open, since those options are in its arena; or NULL */
+  struct driver *resumed;        /* stays open, since its arena has the options; or NULL */
 };
 
 static void discard(const struct passes *p, struct driver *d) {

@@ -31,22 +31,22 @@ struct driver {
   struct outcome_cpu cpu;
   struct driver_result result;
   jmp_buf out_of_memory; /* the outermost handler for an arena that runs out of memory */
-  struct progress_client client; /* the request's own */
-  enum option displaces_plan;    /* until a note has said so; then OPTIONS */
+  struct progress_client client; /* the request's, while note_missing_plan() stands in */
+  enum option displaces_plan;    /* an option that has turned the plan off, until it is noted */
   bool has_run;
   bool keeps_formula_numbers; /* as in struct legacy */
   const char *no_ranks;
   struct cluster_identity identity;
   /* Under weak memory: */
-  struct buffers_options *pass_options; /* of this pass, or NULL */
+  struct buffers_options *pass_options; /* NULL without weak memory */
   struct {
     FILE *file; /* NULL in the first pass */
     char *text;
     size_t size;
-  } discarded;                   /* messages */
-  struct buffers_pass next_pass; /* that rank 0 has asked for */
+  } discarded;                   /* the messages that an earlier pass has printed */
+  struct buffers_pass next_pass; /* the pass that rank 0 has asked for */
   struct driver *resumed;        /* an earlier pass, whose arena holds the options; or NULL */
-  char *plain_sentence;          /* from malloc() */
+  char *plain_sentence;          /* the result without weak memory; from malloc() */
 };
 
 static inline bool driver_is_follower(const struct driver *d) {

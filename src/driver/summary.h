@@ -9,7 +9,7 @@ struct summary {
   struct attempt *shown; /* its outcome is the job's; NULL: no search ran */
   struct outcome_claim *answer;
   uint32_t n_answers;
-  struct native_stats native; /* of the model that was searched */
+  struct native_stats native; /* describes the model that was searched */
   struct plan_report plan;
 };
 

@@ -165,7 +165,7 @@ static bool search_once(struct attempt *a, bool is_tentative, struct search_resu
 struct runs { /* those of --runs, or the single default run */
   struct outcome_run *run;
   uint32_t n;
-  uint64_t seed; /* of the first run */
+  uint64_t seed; /* the first run's; each later run adds 1 */
   bool has_result, are_valid, are_done;
 };
 

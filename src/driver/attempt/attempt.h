@@ -17,18 +17,18 @@
 
 enum attempt_role {
   ATTEMPT_ANSWER,   /* it does not search, but holds a result that was found in another way */
-  ATTEMPT_RESTORED, /* likewise, read from a checkpoint */
+  ATTEMPT_RESTORED, /* it holds a result that was read from a checkpoint */
   ATTEMPT_LEADING,  /* it shows its progress and writes checkpoints; others run in its pauses */
-  ATTEMPT_NESTED,   /* it begins and ends in such pauses, and may run beside it in between */
+  ATTEMPT_NESTED,   /* it begins and ends in the leader's pauses, and may run beside it */
   ATTEMPT_ASIDE,    /* it searches a model that is derived from the job's, and has no task */
   ATTEMPT_FOLLOWING /* it is another rank's part of a search of rank 0 */
 };
 
-struct attempt_descent { /* of a probe, when its cost last doubled (schedule/probes.c) */
+struct attempt_descent { /* a probe when its cost last doubled (schedule/probes.c) */
   uint64_t cost, depth;
   double bits;
   bool follows_clock;
-  struct profile *profile; /* its own; NULL if it adds to the variant's */
+  struct profile *profile; /* NULL if the probe adds to the variant's */
 };
 
 struct attempt {
@@ -54,21 +54,21 @@ struct attempt {
   struct outcome outcome;
   bool has_result;                    /* the result has to be freed */
   struct search_suspended *suspended; /* the search, if it can continue; or NULL */
-  uint64_t bytes;                     /* that this takes */
-  struct cluster_failure failure;     /* of any rank; the result is then invalid */
+  uint64_t bytes;                     /* the memory that the suspended search holds */
+  struct cluster_failure failure;     /* if any rank has one, the result is invalid */
   struct attempt_descent descent;
   uint64_t allowed_cost, allowed_step; /* see attempt_allow() */
   /* Set after a violation. */
-  struct ts_paths paths; /* that the events of the trail name, as it was found */
+  struct ts_paths paths; /* the paths that the trail names, as it was found */
   struct replay replay;
   /* The system and the result's trail are those of the replay, which holds the trail as it was
    * found. */
   bool is_unreduced;
-  bool is_announced; /* its error, before the trail was shortened */
+  bool is_announced; /* its error was noted before the trail was shortened */
   bool is_spurious;  /* the trail does not replay */
   struct rerun rerun;
   /* What the search and the outcome point to. */
-  struct outcome_run only_run; /* without --runs */
+  struct outcome_run only_run; /* the outcome's one run, without --runs */
   struct observers observers;
   struct numbered numbered;
   struct riders riders;

@@ -9,7 +9,7 @@
 #include <string.h>
 
 enum { CONTINUATION_STATES = 10000 };
-static const double GRACE_SECONDS = 0.5; /* for that search, beyond the time limit */
+static const double GRACE_SECONDS = 0.5; /* a continuation may exceed the time limit by this */
 
 /* The edge on which the claim waits in a state of the product, or TS_NONE. The claim of an
  * invariant must have no choice. */

@@ -33,8 +33,8 @@ struct walk {
   const struct ts *ts, *model;
   struct list states, successors;
   struct movers *movers;       /* NULL unless the search may have assumed fairness */
-  uint32_t length;             /* of both states */
-  uint32_t longest;            /* of the states so far, and so of row COMPLETED */
+  uint32_t length;             /* the real state and its representative have the same */
+  uint32_t longest;            /* the greatest length so far, which row COMPLETED has */
   uint32_t prefix;             /* bytes before the model's state */
   uint8_t who[TS_MAX_MEMBERS]; /* by member of the representative: which real one it is */
   bool has_failed;             /* the last event was a model error */

@@ -16,7 +16,7 @@ struct numbered {
   const struct plan *plan;
   const struct loaded *loaded; /* the variant to which the trails' events refer */
   struct replay *replay;       /* lends its settings and models; NULL: trails come translated */
-  const struct ts *ts;         /* that is searched */
+  const struct ts *ts;         /* the system that is searched */
   const struct rerun *rerun;
   const struct outcome *outcome;
   uint32_t task;
@@ -25,7 +25,7 @@ struct numbered {
   enum search_fairness fairness;
   uint64_t written, lost;
   struct fingerprints seen; /* the trails to a claim's error; the caller clears it */
-  long n_repeated;          /* such trails that were left out, and take no number */
+  long n_repeated;          /* the trails that were left out as `seen`, without a number */
   long min, max;            /* range of the numbers written */
 };
 

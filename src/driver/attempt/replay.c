@@ -36,8 +36,8 @@ enum {
   STEPS_PER_TICK = 512,
   MAX_SECONDS = 1,
   MAX_LISTED = 2048, /* events of one state on a cycle; reports take time quadratic in them */
-  ROWS = 256,        /* scratch rows of a pass, */
-  FEW_ROWS = 8,      /* and if a row has more than LARGE_ROW bytes */
+  ROWS = 256,        /* the scratch rows of a pass */
+  FEW_ROWS = 8,      /* replaces ROWS if a row has more than LARGE_ROW bytes */
   LARGE_ROW = 1024
 };
 
@@ -49,8 +49,8 @@ struct pass {
   struct list list;            /* scratch rows; the last one holds the current state */
   uint8_t *state;
   uint32_t length;
-  uint64_t ticks;  /* that are left */
-  double deadline; /* for using them, since steps on a deep stack are slow */
+  uint64_t ticks;  /* the ticks that are left */
+  double deadline; /* ends the ticks early, since steps on a deep stack are slow */
 };
 
 static struct budget *budget_of(const struct replay *r) {

@@ -22,7 +22,7 @@ struct replay {
   void *context;
   /* The result of replay_translate(). */
   struct variant *variant; /* one of `full` */
-  struct system system;    /* in which the trail replays; the caller may take it over */
+  struct system system;    /* the trail replays in it; the caller may take it over */
   struct search_trail trail;
   size_t trail_bytes;
   struct ts_paths paths; /* the events that are named by their steps; n is 0: none */
@@ -33,7 +33,7 @@ struct replay {
   uint32_t n_actions;
   struct lift lift;
   struct search_error error; /* after replay_swap(): the one that the result does not hold */
-  struct ts_edge last;       /* of the searched trail */
+  struct ts_edge last;       /* the last edge of the searched trail */
 };
 
 /* A failure means nothing if guard_is_overdue(). */

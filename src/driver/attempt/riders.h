@@ -13,8 +13,8 @@ struct job_tasks;
 struct sharing_witness;
 
 struct riders {
-  uint64_t all; /* whose atoms are visible; observer.watched are those still to be tested */
-  uint64_t exchanged; /* by the symmetry group, so that a state refutes all of them or none */
+  uint64_t all;       /* the riders with visible atoms; observer.watched are still tested */
+  uint64_t exchanged; /* the riders that symmetry exchanges; a state refutes all or none */
   const struct claim *claim[SEARCH_MAX_OBSERVED];  /* by bit */
   const struct claim *listed[SEARCH_MAX_OBSERVED]; /* the same claims without gaps */
   const struct claim **shown;                      /* see attempt_show_claims() */
@@ -26,7 +26,7 @@ struct riders {
   /* What the search has found, until sharing_collect() hands it to the tasks. */
   uint64_t refuted;
   struct sharing_witness *witness[SEARCH_MAX_OBSERVED]; /* or NULL */
-  struct job_tasks *tasks; /* that collect it at once, unless the search is nested */
+  struct job_tasks *tasks; /* they collect each finding at once, unless the search is nested */
 };
 
 #endif

@@ -44,18 +44,18 @@ struct swarm {
   struct member *member;
   struct pool *pool;
   _Atomic uint64_t min_work; /* the least work of a run that has ended the swarm */
-  atomic_bool is_stopped;    /* by the caller's progress() */
+  atomic_bool is_stopped;    /* the caller's progress() has returned false */
   uint32_t n_over;           /* the runs of other ranks that are known to be over */
   double began;
   pthread_t caller;
-  pthread_mutex_t lock; /* around stop_compiler() */
+  pthread_mutex_t lock; /* held around calls of stop_compiler() */
 };
 
 /* ---- the messages between ranks ---- */
 
 /* What the runs of a wave know of each other. */
 struct swarm_news {
-  uint64_t min_work; /* of a run that has ended the swarm; UINT64_MAX if none has */
+  uint64_t min_work; /* the least work that has ended the swarm; else UINT64_MAX */
   uint64_t is_interrupted;
 };
 

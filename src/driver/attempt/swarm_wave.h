@@ -8,7 +8,7 @@
  * budget, or each in a rank. */
 struct swarm_wave {
   const struct ts *ts;
-  const struct search_options *options; /* of run 0; any visitor is a struct visitor */
+  const struct search_options *options; /* as for run 0; any visitor is a struct visitor */
   struct budget *budget;
   uint32_t first, n;   /* index of the first run; number of runs */
   struct ranks *ranks; /* or NULL */

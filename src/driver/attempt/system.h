@@ -12,7 +12,7 @@ struct system {
   /* May be set before system_open(): the search ignores --fairness, and so may use symmetry. */
   bool ignores_fairness;
   struct ts *base;      /* the model, or its product with the claim */
-  struct ts *product;   /* that product, or NULL */
+  struct ts *product;   /* NULL without a claim */
   struct ts *ts;        /* what is searched: the base, or the outermost decorator */
   struct ts *checker;   /* NULL without --self-check */
   struct ts *diamond;   /* NULL without --check independence */
@@ -20,7 +20,7 @@ struct system {
   struct ts *joins;     /* NULL without --check join */
   struct ts *guided;    /* the model inside the base, if a trail names paths; or NULL */
   struct ts *quotient;  /* the model's representatives, inside the base; or NULL */
-  struct ts *renamings; /* the model inside that; NULL without --check symmetry */
+  struct ts *renamings; /* inside the quotient; NULL without --check symmetry */
   const struct ts_group *symmetry; /* the group or its obstacle; NULL if none was sought */
   struct por_check *por;           /* NULL without --check por */
   const char *complaint;           /* under --check: how the reduced model differs; or NULL */

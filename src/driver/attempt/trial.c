@@ -16,7 +16,7 @@
 enum {
   FEW_STATES = 1 << 10, /* a first sample, which needs little memory */
   MAX_STATES = 1 << 14,
-  MAX_BYTES = 2 << 20, /* of the states in a sample */
+  MAX_BYTES = 2 << 20, /* the most memory for the states of a sample */
   MIN_RENAMED = 128,   /* states to which renamings apply, before a sample counts */
   EVENTS_PER_STATE = 32,
   FEATURES_PER_EVENT = 96, /* reading this many for the keys costs as much as an event */

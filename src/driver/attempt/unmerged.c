@@ -17,14 +17,14 @@ enum { SUCCESSOR, CURRENT, ROWS }; /* states of the full model */
 
 struct walk {
   const struct ts *ts, *full;
-  const struct ts_shape *model; /* in `ts` */
+  const struct ts_shape *model; /* the shape of the model inside `ts` */
   struct inside inside;
   struct list rows;
   uint32_t prefix;    /* bytes before the model's state */
-  uint32_t n_events;  /* of the trail */
+  uint32_t n_events;  /* the length of the trail */
   uint64_t *compared; /* a bit for each action of the model */
   double samples_from;
-  bool samples; /* since that time, or since a signal */
+  bool samples; /* only samples are compared, after `samples_from` or a signal */
 };
 
 static uint8_t *row_of(const struct walk *w, uint32_t which) {

@@ -10,10 +10,10 @@
 
 enum {
   FIRST_WORK = 1 << 14, /* for a pump before a search */
-  MIN_WORK = 1 << 20,   /* for one after it, */
-  WORK_FACTOR = 8,      /* plus this multiple of the search's work */
+  MIN_WORK = 1 << 20,   /* the least for a pump after a search */
+  WORK_FACTOR = 8,      /* after an overflow, it gets this multiple of the search's work */
   FEW_STATES = 1000,    /* state limit of a search whose verdict is known */
-  FIRST_BITS = 8        /* of a counter */
+  FIRST_BITS = 8        /* the width of a counter at first */
 };
 
 /* The net, if a counter can overflow and --token-bits does not fix the width; else NULL. */

@@ -8,7 +8,7 @@
 
 #include "driver/attempt/attempt.h"
 
-enum { WIDEN_MAX_BITS = 32 }; /* of a counter */
+enum { WIDEN_MAX_BITS = 32 }; /* the widest counter */
 
 /* Calls attempt_search(). If that ends at an overflow or runs out of memory, and a firing
  * sequence proves a place unbounded, that proof becomes the result's error. */

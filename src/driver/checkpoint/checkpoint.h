@@ -25,7 +25,7 @@ struct checkpoint_stage {
   uint64_t plan;                                /* enum checkpoint_plan */
   uint64_t is_basic, reduces_less, keeps_slots; /* for struct legacy */
   uint64_t c_memory;                            /* enum c_memory */
-  uint64_t has_readings;                        /* and with them IR_REVISION_5 */
+  uint64_t has_readings;                        /* 1: the writer had IR_REVISION_5 */
   uint64_t revisions; /* enum ir_revision: those from IR_REVISION_6 on */
   uint64_t chosen;    /* enum buffers_chosen */
 };
@@ -33,27 +33,27 @@ struct checkpoint_stage {
 /* What decides the representatives of symmetry reduction. Absent from formats up to 21. */
 struct checkpoint_symmetry {
   uint64_t is_lacking; /* for struct legacy */
-  uint64_t hash;       /* of the group of the saved search; 0 if it has none */
+  uint64_t hash;       /* identifies the saved search's group; 0 if it has none */
 };
 
 struct checkpoint {
   struct checkpoint_stage stage;
   struct checkpoint_symmetry symmetry;
   const char *write, *resume; /* paths, or NULL */
-  uint32_t format;            /* of the file that is resumed */
+  uint32_t format;            /* the format of the resumed file */
   const char *distrusted;     /* the feature that forces a saved search to restart, or NULL */
   bool is_resumed;            /* later searches of the command start afresh */
   bool has_job;               /* the resumed file has the section of put_job() */
-  bool has_partitions;        /* it records each search's number of partitions */
-  bool has_groups;            /* it records checkpoint_group() of each complete search */
-  bool has_audit;             /* it records what the audits have found */
+  bool has_partitions;        /* the resumed file has each search's number of partitions */
+  bool has_groups;            /* the resumed file has checkpoint_group() of each result */
+  bool has_audit;             /* the resumed file has what the audits have found */
   unsigned lacking;        /* enum ir_revision: the later ones that its writer did not have */
-  uint64_t resumed_memory; /* its stage.c_memory */
-  uint32_t partitions;     /* of the resumed search; 0: it is sequential */
+  uint64_t resumed_memory; /* stage.c_memory of the resumed file */
+  uint32_t partitions;     /* 0: the resumed search is sequential */
   void (*put_job)(void *context, struct sink *); /* saves the caller's other progress */
   void *context;
   double last;                  /* when the last file was written, or the command began */
-  const char *options;          /* those that affect the search, as text */
+  const char *options;          /* the options that affect the search, as text */
   const struct options *typed;  /* the command line */
   const struct options *merged; /* `typed`, completed from the file; NULL: nothing to compare */
   const struct ts_shape *shape;
@@ -61,14 +61,14 @@ struct checkpoint {
   struct headers_hash headers; /* its value is in files with partitions */
   uint64_t *extra[2];          /* the caller's numbers to save and restore, or NULL */
   struct sink *sink;
-  uint64_t written, bytes;            /* number of checkpoints; size of the last one */
-  double seconds;                     /* total time spent writing */
-  char failure[600];                  /* why the last write failed, or "" */
-  struct ranks *ranks;                /* of --mpi, set before checkpoint_open(); or NULL */
-  uint64_t identity;                  /* tells the resumed file from others */
-  bool has_current;                   /* `write` holds the current search */
-  bool has_exhausted;                 /* it holds one that has since run out of memory */
-  bool is_divided;                    /* that one has partitions, so more hosts can resume it */
+  uint64_t written, bytes; /* number of checkpoints; size of the last one */
+  double seconds;          /* total time spent writing */
+  char failure[600];       /* why the last write failed, or "" */
+  struct ranks *ranks;     /* set before checkpoint_open(); NULL without --mpi */
+  uint64_t identity;       /* tells the resumed file from others */
+  bool has_current;        /* `write` holds the current search */
+  bool has_exhausted;      /* `write` holds a search that has since run out of memory */
+  bool is_divided;         /* the exhausted search has partitions, for more hosts */
   struct checkpoint_set resumed, own; /* `own` is replaced by the next set written */
   struct checkpoint_path part;        /* the file that the sink has open */
 };

@@ -10,7 +10,7 @@
 
 struct division {
   uint32_t partitions; /* 0: rank 0 searches alone */
-  uint32_t lenders;    /* the last ranks of its host */
+  uint32_t lenders;    /* so many last ranks of rank 0's host stay idle */
 };
 
 /* The lenders that it takes to leave this many of the scheduler's cores spare. */

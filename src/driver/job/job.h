@@ -18,18 +18,18 @@ struct job_request {
   enum plan_stage stage;
   enum attempt_role role;
   bool is_tentative; /* only a complete search or an error completes the task */
-  bool is_symbolic;  /* the attempt gets a result of that engine */
+  bool is_symbolic;  /* the attempt gets a result of the symbolic engine */
   bool is_optional;  /* the task is not affected if it cannot begin */
   double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
-  bool wants_more_ranks; /* the pause callback has abandoned the search for that reason */
+  bool wants_more_ranks; /* set when a pause abandons the search to add ranks */
   /* job_run_begin() sets these two. A restored search has the partitions of its checkpoint, and
    * one in another rank the division of rank 0 (cluster/division.h). */
   uint32_t partitions, lenders;
-  uint32_t spare_cores; /* that a leader with automatic threads, or ranks, leaves to others */
-  enum search_siblings siblings; /* of a probe */
-  uint64_t seed;                 /* likewise; a new one adds it to --seed */
-  bool is_short;                 /* likewise */
+  uint32_t spare_cores;          /* the cores that a parallel leader leaves to other work */
+  enum search_siblings siblings; /* the order in which a probe takes successors */
+  uint64_t seed;                 /* a new probe adds it to --seed */
+  bool is_short;                 /* it is one of the short probes, which restart */
   /* Where the search is kept if its pause callback ends it; or NULL. One that is kept there
    * continues, if it can. */
   struct attempt *const *slot;
@@ -46,8 +46,8 @@ struct job_spent {
 struct job_run {
   struct job_request request; /* set by the caller */
   struct attempt *attempt;
-  double deadline; /* the job's */
-  double end;      /* of its own time; 0: there is none */
+  double deadline; /* when the job must end; 0: never */
+  double end;      /* when the search's share of the time ends; 0: never */
   bool is_valid;   /* as attempt_search() returns */
   struct job_spent spent;
   struct outcome_totals totals;

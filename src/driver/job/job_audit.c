@@ -22,8 +22,8 @@ enum {
   BASE_COST = 15000000,
   PLAN_COST = 25000000,   /* the most that the plan adds, after searching for as long */
   STEPPER_COST = 4000000, /* the base for the interpreter */
-  UNSAMPLED_PART = 8,     /* of that, if there are only walks */
-  SEARCH_PART = 50,       /* of a search's cost on each thread */
+  UNSAMPLED_PART = 8,     /* it gets this part of its base if there are only walks */
+  SEARCH_PART = 50,       /* an audit adds this part of the search's cost per thread */
   MAX_COST = 2000000000,  /* by then, all samples have had long walks */
   /* A unit of the audit's work costs this, and more for the bytes of a state, and for each fact
    * and atom that is looked up in it. */

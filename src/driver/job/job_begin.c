@@ -114,7 +114,7 @@ static void choose_reductions(const struct job_task *task, struct attempt *a) {
 /* Files in a folder that is itself in memory would count against the budget, so the search
  * keeps their contents instead. */
 static struct disk disk_of(const struct plan *plan) {
-  enum { DISK_BUDGETS = 10 }; /* that the store `sorted` may take without --disk */
+  enum { DISK_BUDGETS = 10 }; /* the default of --disk, in memory budgets */
   const struct options *o = plan->o;
   const struct option_value *size = &o->value[OPTION_DISK],
                             *named = &o->value[OPTION_DISK_FOLDER];

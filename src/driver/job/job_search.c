@@ -318,7 +318,7 @@ static bool ends_job(const struct job_request *request, enum search_limit limit)
 /* A tiny search ends before it reads the clock, so thousands of them would overrun a limit.
  * With a checkpoint, only a search can end the job. */
 static void end_if_overdue(struct job *job) {
-  enum { FEW_TASKS = 64 }; /* that take no noticeable time */
+  enum { FEW_TASKS = 64 }; /* so few tiny searches take no noticeable time */
   if (job->plan->n_tasks > FEW_TASKS && job->stop.ended_by == SEARCH_NO_LIMIT &&
       job->checkpoint->write == NULL && stop_is_due(&job->stop) &&
       tasks_count_open(&job->tasks) > FEW_TASKS)

@@ -20,14 +20,14 @@
 #include <string.h>
 
 enum {
-  SHORT_TRAIL = 16, /* events, which are read sooner than the engine has started */
+  SHORT_TRAIL = 16, /* so few events are read before the engine has started */
   NEAR_TRAIL = 20,  /* a longer one gets no more time: the engine finds a near error or none */
-  SETS_FACTOR = 4,  /* of search_shortening_cost(), whose unit is a lower bound on the time */
+  SETS_FACTOR = 4,  /* times search_shortening_cost(), a lower bound on the time */
   /* The explicit search may have this cost for each event of the trail, up to the same limit.
    * So only a trail that is too long to read makes the user wait. */
   LEVELS_COST = 20000,
-  COST_WORK = 4096, /* the work between two looks at that cost */
-  TIME_PART = 8,    /* of what --time leaves, at most; the replays need the rest */
+  COST_WORK = 4096, /* the work between two looks at the cost */
+  TIME_PART = 8,    /* the most that it gets of --time; the replays need the rest */
   LONG_TRAIL = 100  /* events; a shorter one does not pay for opening that search */
 };
 

@@ -17,7 +17,7 @@ struct reporter {
   struct progress_client client;
   struct progress line;
   /* What it shows. The searches and the scheduler keep these up to date. */
-  struct symbolic *engine; /* the symbolic one that is at work, or NULL */
+  struct symbolic *engine; /* the symbolic engine that is at work, or NULL */
   struct progress_cores busy;
   /* Private. */
   double next_update;

@@ -20,13 +20,13 @@ enum restart {
   RESTART_MORE_MEMORY,    /* memory ran out while the rest of the job held some */
   RESTART_FULL_STORE,     /* the shared parts of deleted states filled the store `auto` */
   RESTART_WITHOUT_TREE,  /* the store `auto` may get further if it does not go through `tree` */
-  RESTART_LOSSLESS,      /* or if it goes to the disk, despite --allow-lossy */
+  RESTART_LOSSLESS,      /* it may get further on the disk than in a lossy store */
   RESTART_ONE_THREAD,    /* automatic threads ran out of memory */
   RESTART_UNREDUCED,     /* the reduced variant itself has taken memory that was needed */
   RESTART_ALL_RANKS,     /* some of the ranks ran out of memory */
   RESTART_MORE_RANKS,    /* the symbolic engine has ended, and needs no more lenders */
   RESTART_SLOW_THREADS,  /* automatic threads, or ranks, made poor progress */
-  RESTART_THREADS_AGAIN, /* the sequential search that replaced them has found wide levels */
+  RESTART_THREADS_AGAIN, /* one thread has taken over, and has found wide levels */
   RESTART_AUDIT          /* one of its reductions has failed an audit; job_audit() says so */
 };
 

@@ -9,7 +9,7 @@
 #include <assert.h>
 
 static const double PROGRESS_SECONDS = 0.05, JUGGLING_SECONDS = 0.0002;
-enum { RESERVE_PART = 16 }; /* of the budget, for confirming and auditing the answers */
+enum { RESERVE_PART = 16 }; /* the part of the budget that is kept to confirm answers */
 
 /* As `winner` in struct symbolic_options. */
 static uint32_t forced_winner(void) {

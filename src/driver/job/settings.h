@@ -11,10 +11,10 @@ struct job_settings {
   bool is_tied;          /* as in struct search_result */
   bool needs_full_store; /* see search_needs_full_store() */
   bool skips_tree;       /* as in struct search_store_options */
-  bool suspends_none;    /* a search has run out of memory beside other work */
-  bool leads_alone;      /* until that search's task ends, nothing else may hold memory */
-  uint32_t distrusted;   /* enum ts_reduction: those that have failed an audit */
-  bool distrusts_abstraction; /* that has failed one */
+  bool suspends_none;    /* no search is suspended, since one has run out of memory */
+  bool leads_alone;      /* until the leader's task ends, nothing else may hold memory */
+  uint32_t distrusted;   /* enum ts_reduction: the reductions that have failed an audit */
+  bool distrusts_abstraction; /* an abstraction has failed an audit */
 };
 
 /* True if a reduction on which the attempt relies, or its abstraction, has failed an audit. */

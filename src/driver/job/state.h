@@ -17,7 +17,7 @@ struct job {
   /* Set by the caller. */
   const struct rerun *rerun;
   bool writes_trail;
-  struct pool_control *threads; /* of a leader's partitions; or NULL */
+  struct pool_control *threads; /* controls the threads of a parallel leader; or NULL */
   struct outcome blank; /* the outcome without a search, and the template for all others */
   /* Its parts. */
   struct job_stop stop;

@@ -7,7 +7,7 @@
 struct job_stop {
   /* Set by the caller. */
   double began, deadline; /* deadline 0: there is none */
-  bool ends_at_overflow;  /* since another job will follow (driver/load/buffers.h) */
+  bool ends_at_overflow;  /* a full buffer ends the job, as another follows (load/buffers.h) */
   /* What has happened since. */
   bool client_stops;
   bool is_refused;     /* see job_refuse() */

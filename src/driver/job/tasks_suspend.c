@@ -14,7 +14,7 @@
 
 enum {
   SUSPEND_PART = 4,    /* the part of the budget in use at which suspended searches are freed */
-  SUSPEND_EIGHTHS = 3, /* likewise, with the symbolic engine's memory */
+  SUSPEND_EIGHTHS = 3, /* they are also freed at this use, with the symbolic engine's */
   WATCH_PART = 64,     /* the running search takes at most about this part between two checks */
   STATE_EXTRA = 64     /* bytes that a state takes beside its vector, at most */
 };

@@ -7,14 +7,14 @@
 /* The path to a state in which a rider's invariant is false, or that the symbolic engine has
  * found an error in. */
 struct sharing_witness {
-  struct variant_key key; /* of the model that was searched */
+  struct variant_key key; /* the variant that was searched */
   enum plan_stage stage;
   bool shortens;
-  bool is_of_product;        /* the trail is, and may be a lasso */
-  struct search_stats stats; /* of the search until then */
+  bool is_of_product;        /* the trail includes the claim's moves, and may be a lasso */
+  struct search_stats stats; /* the search's statistics when it found the path */
   const char *digits;        /* as in struct outcome */
-  struct search_trail trail; /* of the model, without the carrier's claim */
-  struct ts_paths paths;     /* that its events name; they outlive the job */
+  struct search_trail trail; /* never includes the moves of the carrier's claim */
+  struct ts_paths paths;     /* the paths that its events name; they outlive the job */
   struct ts_event event[];
 };
 

@@ -97,7 +97,7 @@ struct buffers_pass buffers_next(const struct options *o, struct buffers_pass pa
 struct buffers_options {
   struct options options;
   char bound[32];
-  struct given_file *file; /* with their names and texts, all from malloc() */
+  struct given_file *file; /* the array, the names and the texts are from malloc() */
   uint32_t n_files;
   struct option_given given[];
 };

@@ -15,15 +15,15 @@
 struct headers {
   struct arena *arena;
   const struct source *model;
-  const char *const *folder; /* of -I */
+  const char *const *folder; /* the folders of -I */
   uint32_t n_folders;
-  bool has_macro; /* that gives the name in some #include */
+  bool has_macro; /* a macro gives the name in some #include */
   struct {
     const struct source **at;
     uint32_t n, capacity;
   } found;
-  uint32_t n_scanned; /* of those */
-  uint32_t n_direct;  /* of those: named by --link or by an ordinary #include */
+  uint32_t n_scanned; /* the files in `found` that have been scanned */
+  uint32_t n_direct;  /* the files in `found` that --link or an ordinary #include names */
 };
 
 /* Adds the named file from the directory of `other`. False if there is no such file. */

@@ -8,7 +8,7 @@
 #include "driver/load/loaded.h"
 
 struct headers_hash {
-  uint64_t value; /* of their contents; 0 if there are none */
+  uint64_t value; /* a hash of the headers' contents; 0 if there are none */
   /* Some header is found only through a macro, a comment or the like. Checkpoints up to version
    * 1.1.0 do not cover it. */
   bool has_indirect;

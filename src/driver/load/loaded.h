@@ -17,26 +17,26 @@
 struct loaded {
   const char *path;
   const struct options *o;
-  bool color; /* of messages on standard error */
+  bool color; /* messages on standard error are coloured */
   struct budget *budget;
   struct arena *arena;
   struct diag *diag;
   const struct source *source;
   const struct language *language;
   struct language_options how; /* options for the front end */
-  const char *measure[16];     /* expressions to evaluate in states, */
-  uint32_t n_measures;         /* set before loaded_parse() */
-  const char *const *exempt;   /* the names given with --unfair */
+  const char *measure[16];     /* expressions to evaluate; set before loaded_parse() */
+  uint32_t n_measures;
+  const char *const *exempt; /* the names given with --unfair */
   uint32_t n_exempt;
   struct weak_options weak;
   struct ir_model *model; /* NULL if the language builds its own transition system */
   atomic_bool *holds_cc;  /* as in struct native_options; all variants share it */
   struct native *native;  /* NULL until loaded_compile() */
   struct ts *ts;
-  bool is_parsed;      /* without errors, so all files that it includes are known */
+  bool is_parsed;      /* the text has no errors, so all included files are known */
   bool wants_control;  /* facts for partial order reduction, set before loaded_compile() */
-  unsigned reductions; /* of the model (enum ts_reduction), set before loaded_compile() */
-  const struct ts_monitor *monitor; /* likewise set before; or NULL */
+  unsigned reductions; /* enum ts_reduction; set before loaded_compile() */
+  const struct ts_monitor *monitor; /* set before loaded_compile(); or NULL */
   enum ts_merging merging;
   unsigned named; /* enum ts_reduction: those that --reduce names, and `auto` does not choose */
   bool names_symmetry; /* --reduce or --check names it, so it is used even if it does not pay */
@@ -45,13 +45,13 @@ struct loaded {
   bool merges_unless_counted; /* drop REDUCE_MERGE if a claim may count steps */
   unsigned checked;           /* the reductions whose facts --check tests */
   uint32_t process_slots;     /* set before loaded_compile(); 0: automatic */
-  uint32_t reserve_slots;     /* likewise; see struct native_options */
+  uint32_t reserve_slots;     /* set before loaded_compile(); see struct native_options */
   double parse_seconds, compile_seconds;
   bool ignores_deadline; /* neither --time nor a signal cuts the compilation short */
   bool is_brief;         /* as in struct native_options */
   bool is_silent;        /* failures are not printed */
   int status;            /* after a failure: the exit status */
-  const char *why;       /* and the message */
+  const char *why;       /* after a failure: the message */
   char message[600];     /* holds `why`, so that failing needs no allocation */
 };
 

@@ -13,7 +13,7 @@ struct variant_key {
   uint32_t reductions;  /* enum ts_reduction */
   uint32_t control;     /* 1: with the facts for partial order reduction */
   uint32_t layout_size; /* process slots; for a net, bits per counter (0: as loaded) */
-  uint32_t slice;       /* of a net: 1 + the query whose slice it is; 0: the whole net */
+  uint32_t slice;       /* 1 + the query whose slice of a net it is; 0: the whole model */
   uint32_t is_brief;    /* 1: as in struct loaded */
   uint32_t conditions;  /* 1: its claims are the conditions of the properties, for vacuity */
 };
@@ -24,17 +24,16 @@ struct variant {
   const struct observed *assumed; /* a pilot's observations, or NULL */
   struct loaded *loaded;          /* the original, or `copy` */
   struct loaded copy;
-  struct profile
-      *profile;   /* of all its searches; NULL before the first, or if memory is short */
-  uint64_t bytes; /* about what its model takes; 0 for the first variant */
+  struct profile *profile; /* shared by its searches; may be NULL */
+  uint64_t bytes;          /* about what its model takes; 0 for the first variant */
   uint32_t users;
   bool is_retired;
 };
 
 struct variants {
   struct variant first;          /* the model as it was loaded */
-  const struct net_query *query; /* those to which the keys refer */
-  const char *const *invariant;  /* those of --invariant, which have conditions too */
+  const struct net_query *query; /* the queries to which `slice` refers */
+  const char *const *invariant;  /* the texts of --invariant, for `conditions` */
   uint32_t n_invariants;
   bool ignores_deadline; /* set while compiling for a result that is already known */
   double parse_seconds, compile_seconds;

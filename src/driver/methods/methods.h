@@ -15,17 +15,17 @@
 
 struct methods {
   struct strategy strategy;
-  const char *strategy_text;              /* of forgetting, or NULL */
+  const char *strategy_text;              /* the strategy of --forget, or NULL */
   const char *reduce_text;                /* all that --reduce names, or NULL */
   const struct reduction_kind *automatic; /* what --reduce auto may choose, or NULL */
-  bool chooses_chain;                     /* it also decides on chain reduction */
+  bool chooses_chain;                     /* --reduce auto also decides on chain reduction */
   struct measure order_measure, progress;
   uint32_t order_expression;           /* index into loaded.measure, or TS_NONE */
-  uint32_t first_progress, n_progress; /* likewise, for --progress */
-  uint32_t level;                      /* of derived progress, or TS_NONE */
+  uint32_t first_progress, n_progress; /* the range of --progress in loaded.measure */
+  uint32_t level;                      /* the level of --progress auto, or TS_NONE */
   struct pilot pilot;
   struct rules_case combination;
-  const struct rule *broken; /* the rule that refuses them, or NULL */
+  const struct rule *broken; /* the rule that refuses the combination, or NULL */
 };
 
 /* The default order for an engine; NULL stands for reachability. */

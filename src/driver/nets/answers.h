@@ -5,7 +5,7 @@
 
 #include "driver/nets/job_nets.h"
 
-struct net_run { /* from the initial marking */
+struct net_run { /* a run from the initial marking */
   const uint32_t *transition;
   uint32_t n;
 };

@@ -5,8 +5,8 @@
 /* In nanoseconds. Their sum is what a user does not notice. */
 enum {
   SAMPLES_COST = 2000000,     /* for the new markings of searches */
-  RUNS_COST = 4000000,        /* for the walks that are made anyway, */
-  RUNS_PART = 100,            /* plus this part of what those cost */
+  RUNS_COST = 4000000,        /* for the walks that are made anyway */
+  RUNS_PART = 100,            /* their audit also gets this part of their cost */
   TRANSITIONS_COST = 8000000, /* once, before the first answer */
   ANSWERS_COST = 8000000      /* shared by the queries */
 };

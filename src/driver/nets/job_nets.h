@@ -19,7 +19,7 @@ struct job_nets {
   void *context;
   FILE *answers; /* where queries are answered during the searches; or NULL */
   /* All others begin as zero. */
-  struct shortcuts *shortcuts; /* the list of those that have begun (state.h) */
+  struct shortcuts *shortcuts; /* a list, with one for each subject that has begun (state.h) */
   struct variant *wide_net;    /* see answers_wide_net() */
 };
 

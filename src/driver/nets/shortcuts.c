@@ -20,18 +20,18 @@
 enum {
   FIRST_WALKS =
       10000000,   /* the cost for each open query before the solver, which is slow to start */
-  MAX_SHARES = 8, /* of these, since a walk tests all queries */
-  SOLVER_FACTOR = 4,  /* its first slice over that of the walks beside it */
-  COUNTED_WALKS = 4,  /* along each solution of the equation, in different orders */
-  FEW_STATES = 10000, /* of a reduced net, which is searched before longer walks */
-  WALK_WORK = 1 << 22 /* of one walk, so that limits are noticed */
+  MAX_SHARES = 8, /* the most queries that count, since a walk tests all */
+  SOLVER_FACTOR = 4,  /* the solver's first slice, in slices of the walks */
+  COUNTED_WALKS = 4,  /* the walks along each solution, in different orders */
+  FEW_STATES = 10000, /* a reduced net this small is searched before longer walks */
+  WALK_WORK = 1 << 22 /* a walk ends after this much, so that limits are noticed */
 };
 
 /* ---- proofs that goals are unreachable ---- */
 
 enum {
-  NANOSECONDS_PER_UNIT = 200, /* of Z3's resource count */
-  GROUP_GOALS = 8             /* of a query about all places or transitions, in a round */
+  NANOSECONDS_PER_UNIT = 200, /* the time for a unit of Z3's resource count */
+  GROUP_GOALS = 8             /* the most goals that one query has in a round */
 };
 
 /* Settles the queries that the place invariants decide. */
@@ -143,7 +143,7 @@ enum {
   MAX_WORK = 1 << 24,
   CTL_DOUBLINGS = 8, /* nested searches need more work than a lasso */
   LTL_DOUBLINGS = 2,
-  BYTES_PER_WORK = 128 /* of the memory that is left; a search takes under a third of that */
+  BYTES_PER_WORK = 128 /* memory left per unit of work; a search takes under a third */
 };
 
 /* The formulas that these shortcuts have yet to decide. */

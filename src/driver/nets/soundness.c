@@ -22,7 +22,7 @@ struct reduced {
   const struct workflow *workflow;
   const struct net_model *model;
   struct variant variant;  /* has the reduced net in place of the original */
-  struct attempt *attempt; /* the search of that variant, or NULL */
+  struct attempt *attempt; /* NULL until the reduced net is searched */
   bool is_sound;           /* the search has proved the reduced net sound */
 };
 

@@ -10,7 +10,7 @@
 #include "net/decide/invariants.h"
 #include "net/decide/simplify.h"
 
-enum { PROOF_GOALS = 64 }; /* that the solver gets at a time */
+enum { PROOF_GOALS = 64 }; /* the most goals that the solver gets at a time */
 
 struct query_progress {
   /* Its goals for the groups before this one have solutions, so the solver need not try them
@@ -21,36 +21,36 @@ struct query_progress {
 };
 
 struct shortcuts {
-  struct shortcuts *next; /* those of another subject, or NULL */
+  struct shortcuts *next;
   struct job_nets *nets;
   enum shortcuts_subject subject;
-  uint32_t task;    /* in whose rounds they work */
+  uint32_t task;    /* the task in whose rounds they work */
   unsigned allowed; /* enum options_shortcut */
   struct arena *arena;
   /* A view of the plan's queries in the net with wide counters, or the conditions of its
    * formulas. For a verdict, the task's invariants as queries in their order, and then one for
    * a dead marking that is an error. */
   struct net_queries queries;
-  struct simplifier *simplifier; /* of formulas; otherwise NULL */
-  bool needs_bound;              /* of such a task: the net has yet to be proved bounded */
-  bool is_proved;                /* such a task is done by a proof */
+  struct simplifier *simplifier; /* NULL unless the subject is SHORTCUTS_OF_FORMULAS */
+  bool needs_bound;              /* the verdict still needs a proof that the net is bounded */
+  bool is_proved;                /* a proof has given the verdict of the task */
   struct goals goals;
   struct net_facts facts;
-  struct query_progress *progress; /* [query] */
+  struct query_progress *progress; /* by query */
   struct walker *walker;
   struct invariants *invariants;
   uint64_t n_walks, n_searches, random;
-  uint64_t cost;        /* of all slices of the walks */
-  uint64_t solver_cost; /* of its last slice */
+  uint64_t cost;        /* the sum of the slices that the walks have had */
+  uint64_t solver_cost; /* the solver's latest slice */
   double solver_end;
   bool is_solving;
   struct equation equation;
-  struct goal goal[PROOF_GOALS]; /* of the solver's round */
+  struct goal goal[PROOF_GOALS]; /* the goals of the solver's round */
   const struct net_term *term[PROOF_GOALS + 1];
-  uint32_t next_query; /* the first whose goals the next round takes */
+  uint32_t next_query; /* the solver's next round begins with its goals */
   bool lacks_solver, has_solver_failed;
-  struct net_audit *audit; /* or NULL */
-  uint64_t audit_cost;     /* for the walker's walks */
+  struct net_audit *audit; /* NULL under --no-audit */
+  uint64_t audit_cost;     /* what the audit of the walks has cost so far */
   bool has_sought_transitions;
 };
 

@@ -10,7 +10,7 @@
 /* All zero for a model that is no net. */
 struct observers {
   struct net_survey survey;
-  struct net_queries bound; /* of a search for one bound: the largest sum so far */
+  struct net_queries bound; /* the largest sum so far, in a search for one bound */
   struct visitor visitor;
   struct flaws flaws;
   struct outcome_marking marking;

@@ -11,11 +11,11 @@ struct rerun {
   const struct loaded *loaded;
   const char *trail_path, *trail_command;
   const char *suffix;              /* what the property adds to the trail's file name */
-  const char *const *trail_option; /* "NAME=VALUE": those that change the model */
+  const char *const *trail_option; /* "NAME=VALUE": the options that change the model */
   uint32_t n_trail_options;
-  const char *from_write, *from_resume; /* the commands that resume from these files, or NULL */
+  const char *from_write, *from_resume; /* commands that resume from each checkpoint, or NULL */
   const char *check_command;            /* repeats the whole check; options may follow */
-  bool model_is_piped;                  /* it came from a pipe */
+  bool model_is_piped;
 };
 
 /* "dir/bakery.3.dve" gives "bakery.3.trail", with the suffix before the extension. */

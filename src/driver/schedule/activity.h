@@ -23,11 +23,11 @@ enum activity_phase {
 
 struct activity_slice {
   struct scheduler *sched;
-  struct job_tasks *tasks; /* the scheduler's */
+  struct job_tasks *tasks;
   uint32_t task;
   enum activity_phase phase;
-  int argument;     /* of its row */
-  uint64_t cost;    /* that it may spend */
+  int argument;     /* as in its struct activity_row */
+  uint64_t cost;    /* the most that it may spend */
   uint32_t at_once; /* in overtime: the slices that run side by side */
   struct attempt *const
       *slot; /* for a search that it suspends; the job may empty it at any time */
@@ -58,9 +58,8 @@ struct activity {
   void (*join)(const struct activity_slice *);
 
   /* The rest is for an activity that works for all tasks between its slices. */
-  uint32_t (*wants_cores)(const struct scheduler *); /* 0 while it does not */
-  void (*use_cores)(struct scheduler *,
-                    uint32_t cores);  /* those that it gets, until the next call */
+  uint32_t (*wants_cores)(const struct scheduler *);     /* 0 while it is not at work */
+  void (*use_cores)(struct scheduler *, uint32_t cores); /* it has them until the next call */
   void (*update)(struct scheduler *); /* after each leading search, and in each of its pauses */
   void (*finish)(struct scheduler *); /* after the last leader */
 };

@@ -27,9 +27,9 @@ struct beside { /* an entry of the list in struct scheduler, which has the oldes
   struct thread_latch has_returned;
   atomic_bool must_stop;
   size_t stack_bytes;
-  struct net_samples *samples; /* of a net, to which the search does not add meanwhile */
-  double started;              /* on the critical path (cpu.h) */
-  double seconds;              /* of CPU time */
+  struct net_samples *samples; /* taken from the net's visitor while it is on the thread */
+  double started;              /* its start on the critical path (cpu.h) */
+  double seconds;              /* the CPU time that it has used */
 };
 
 /* True if the task's searches can do without the job, and there is memory for one more of this

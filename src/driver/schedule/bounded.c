@@ -11,9 +11,9 @@
 #include <assert.h>
 
 enum {
-  COST_WORK = 64, /* between two looks at the cost, each of which takes as long as an event */
-  SHORT_STATES = 512, /* of the shortest search among restarts */
-  STATE_COST = 10000, /* for each of them, at most */
+  COST_WORK = 64,     /* the work between two looks at the cost, each as dear as an event */
+  SHORT_STATES = 512, /* the states of the shortest search among restarts */
+  STATE_COST = 10000, /* such a search may have this cost for each state */
   /* Of opening a search, and what each action of the model adds. */
   OPENING_COST = 200000,
   ACTION_COST = 200,

@@ -10,7 +10,7 @@
 struct attempt_bounds {
   uint64_t states, cost;
   uint64_t ticks; /* within long expansions, where it cannot pause (search/options.h) */
-  uint64_t steps, steps_per_state; /* within atomic sequences; the latter adds to the former */
+  uint64_t steps, steps_per_state; /* atomic steps: so many, and so many more per state */
   bool spares_memory;              /* it also ends when suspended searches have to be freed */
 };
 
@@ -18,11 +18,11 @@ struct attempt_bounds {
  * bounded by term n of the Luby sequence 1, 1, 2, 1, 1, 2, 4, ..., which gives each length the
  * same share of the sum. */
 struct bounded_restarts {
-  uint64_t next;     /* n; 0: there is a single search */
-  uint64_t cost;     /* of all, after which none begins; the last one may exceed it */
-  bool cuts_last;    /* so that it does not */
-  double end;        /* if not 0, they go on until this time instead */
-  uint64_t overhead; /* the cost of opening them, so far */
+  uint64_t next;     /* the number n of the next search; 0: there is only one */
+  uint64_t cost;     /* no search begins once all have had this cost */
+  bool cuts_last;    /* the last search does not exceed `cost` */
+  double end;        /* if not 0, this time ends the searches instead of `cost` */
+  uint64_t overhead; /* the cost of opening the searches so far */
 };
 
 /* One thread at a time owns it. It must not move between bounded_begin() and bounded_end(). */

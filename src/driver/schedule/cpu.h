@@ -15,9 +15,9 @@
 struct cpu { /* in seconds */
   double account[JOB_OTHER + 1];
   unsigned current;      /* the account of the job's thread */
-  double began, changed; /* that thread's CPU time at the start, and when `current` changed */
-  double waited;         /* on the critical path, for slices and the symbolic engine */
-  struct pool_control threads; /* of the leader's partitions */
+  double began, changed; /* the job thread's CPU time at the start, and at the last charge */
+  double waited;         /* the waits for slices and the engine, on the critical path */
+  struct pool_control threads; /* controls the threads of a parallel leader */
 };
 
 void cpu_open(struct cpu *);

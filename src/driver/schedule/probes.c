@@ -9,14 +9,14 @@
 #include <math.h>
 
 enum {
-  OVERTIME_PART = 8,   /* of the time that is left for a task */
+  OVERTIME_PART = 8,   /* short probes get this part of a task's overtime */
   SPARE_SEEDS = 40,    /* the slices on spare cores are 2 to this power apart in their seeds */
   CLOCK_STRIDE = 2,    /* a slice that follows a clock has this multiple of the cost so far */
   NARROW_LEVEL = 2,    /* with fewer states, the leader follows a clock well enough */
-  CLOCK_VALUES = 256,  /* that a wide variable exceeds */
-  NEW_PER_MATCHED = 64 /* states, on a clock that is made of small variables */
+  CLOCK_VALUES = 256,  /* a variable with a larger range is wide */
+  NEW_PER_MATCHED = 64 /* so many new states for each match also suggest a clock */
 };
-static const double CLOCK_GROWTH = 1.25; /* of its depth and range, as its cost doubles */
+static const double CLOCK_GROWTH = 1.25; /* of a clock's depth and range, as the cost doubles */
 
 /* A model with unmatched bytes has one table of them, which each search clears. So a nested
  * probe would destroy the leader's. */

@@ -13,7 +13,7 @@ enum {
   /* A slice is at least this part of what its activity has spent, since that may have to start
    * afresh. */
   SLICE_PART = 4,
-  MIN_SPARE_COST = 1000000, /* that is worth a thread */
+  MIN_SPARE_COST = 1000000, /* the least cost that is worth a thread */
   FORCED_COST = 100000000
 };
 /* Costs are estimates, so a slice on a spare core is planned for this part of its time. */

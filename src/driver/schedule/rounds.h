@@ -9,7 +9,7 @@
 
 struct round {
   enum activity_phase phase;
-  uint64_t cost;                    /* that is earned, and divided among the open tasks */
+  uint64_t cost;                    /* earned in this round, and divided among the open tasks */
   const struct leader_position *at; /* NULL if no task leads */
 };
 

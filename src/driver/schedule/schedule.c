@@ -30,7 +30,7 @@ enum {
    * late its answer comes, or for the cost if that is more. */
   SPARE_PART = 8,
   SPARE_COST = 20000000,
-  LARGE_WORK = 1 << 20, /* from which a leader's states outgrow the processor's caches */
+  LARGE_WORK = 1 << 20, /* from here on, the states outgrow the processor's caches */
   FREED_PART = 4        /* of all ranks, for which a leader begins again */
 };
 
@@ -58,13 +58,13 @@ void schedule_abandon(struct scheduler *sched) {
 
 struct leader {
   struct scheduler *sched;
-  struct job_tasks *tasks; /* the scheduler's */
+  struct job_tasks *tasks;
   uint32_t task;
   struct job_run run;
-  uint32_t waiting;     /* the other tasks, when it began */
-  double overtime;      /* when it begins; 0: never, or it has been */
+  uint32_t waiting;     /* the tasks that waited when it began */
+  double overtime;      /* when overtime begins; 0: never, or it is over */
   uint64_t shared_cost; /* its likely cost when it last shared its core */
-  bool has_rounds;      /* one has been held */
+  bool has_rounds;      /* a round has been held */
   bool lacks_memory;    /* a pause ran out of memory, so none follow */
   bool wants_threads;   /* the search ends, to begin again in parallel */
   /* Of the current pause. */

@@ -10,15 +10,15 @@
 /* Who has the cores now (cores.h). */
 struct job_cores {
   uint32_t leader; /* 1 also while no task leads */
-  uint32_t racers; /* of the symbolic engine */
+  uint32_t racers; /* for the symbolic engine */
   uint32_t spare;  /* for slices beside the leader */
 };
 
-struct sets_timing {       /* of a session of the symbolic engine (symbolic.c) */
-  struct symbolic_cpu cpu; /* that has been charged to its account */
-  double path;             /* its place on the critical path then (cpu.h) */
+struct sets_timing {       /* the times of the symbolic engine's session (symbolic.c) */
+  struct symbolic_cpu cpu; /* what has been charged to its account */
+  double path;             /* its place on the critical path at that charge (cpu.h) */
   uint64_t returned_at;    /* its work when it last returned the leader's cores */
-  uint64_t lent;           /* its work on those so far */
+  uint64_t lent;           /* its work on the leader's cores so far */
   uint64_t leaders_cost;   /* the likely cost of the large leaders on its core */
 };
 

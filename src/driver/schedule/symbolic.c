@@ -21,8 +21,8 @@ enum {
    * has compiled its variant and chosen an order. A spare core is worth an earlier start. */
   START_COST = 60000000,
   SPARE_START_COST = 9000000,
-  MIN_SLICE = 1 << 16,   /* of work, which is worth a change of threads */
-  FORCED_SLICE = 200,    /* the first, when a test restores snapshots */
+  MIN_SLICE = 1 << 16,   /* the least work that is worth a change of threads */
+  FORCED_SLICE = 200,    /* the first slice if a test restores snapshots */
   EARLY_SLICE = 1 << 18, /* before the leader is prepared, if they share a core */
   /* When only this part of the budget is left, one of the engines must yield. The leader waits
    * if the sets have LEAD_BITS more bits than it has states, for at most PATIENCE times their

@@ -10,9 +10,9 @@
 #include "driver/symbolic/state.h"
 
 struct finding {
-  struct symbolic_report *report;     /* of the exact set, or of a coarse run */
+  struct symbolic_report *report;     /* describes the exact set, or a coarse run */
   const struct search_result *result; /* from finding_make_result() */
-  const char *digits;                 /* the report's, in the job's arena; or NULL */
+  const char *digits;                 /* the number of states, in the job's arena; or NULL */
 };
 
 /* Makes a result without an error, which is a proof unless there is a limit. If its audit

@@ -22,19 +22,19 @@ enum job_sets_state {
   SETS_UNTRIED,
   SETS_PAUSED,  /* it works only while the scheduler waits for it */
   SETS_BESIDE,  /* it has a core of its own */
-  SETS_YIELDED, /* for lack of memory */
+  SETS_YIELDED, /* it has stopped for lack of memory */
   SETS_ANSWERED,
   SETS_GIVEN_UP
 };
 
 enum { SESSION_SAFETY = 0 }; /* the engine requires that this question comes first */
 
-struct session_purpose {     /* of a question */
+struct session_purpose {     /* what a question is asked for */
   uint32_t task;             /* TS_NONE if there is none, or it has had its violation */
   struct net_query *query;   /* or NULL */
   bool is_negated;           /* the query is true if the question fails */
-  bool is_simplified;        /* its formula is, by proofs that an audit may yet withdraw */
-  const struct net_ctl *ctl; /* that formula */
+  bool is_simplified;        /* the formula rests on proofs that an audit may withdraw */
+  const struct net_ctl *ctl; /* the formula of a CTL query, as it was asked */
 };
 
 struct session {
@@ -42,21 +42,21 @@ struct session {
   struct symbolic_options options;
   struct symbolic_question *question;
   struct session_purpose *purpose;
-  bool writes_checkpoints; /* since no leader does */
-  uint32_t n_taken;        /* from the queue of answers */
-  uint32_t n_proofs;       /* that have been taken from coarse runs */
-  uint64_t work;           /* that has been added to the job's cost */
+  bool writes_checkpoints; /* no leader does, so the session has to */
+  uint32_t n_taken;        /* the answers that have been taken from the queue */
+  uint32_t n_proofs;       /* the proofs that have been taken from coarse runs */
+  uint64_t work;           /* the engine's work that the job's cost includes */
   bool has_result;
   struct search_result result; /* for the tasks that hold in the complete set */
 };
 
-struct sets_saved {     /* in checkpoints (job/job_file.c) */
+struct sets_saved {     /* what checkpoints save (job_file.c) */
   bool came_first;      /* the file was written under --engine symbolic */
   bool is_in_file;      /* the latest checkpoint has snapshots */
-  bool ignores_units;   /* those that a net declares have proved false */
-  bool needs_removals;  /* a cycle under REDUCE_STAY may have been unfair to one */
-  uint32_t layout_size; /* that the engine needs, as in struct job_settings */
-  uint64_t state_cost;  /* of a state of the leader with its first search, at the last round */
+  bool ignores_units;   /* the units that a net declares have proved false */
+  bool needs_removals;  /* a cycle under REDUCE_STAY may have been unfair to a removal */
+  uint32_t layout_size; /* what the engine needs; as in struct job_settings */
+  uint64_t state_cost;  /* what a state has cost the leader, at the last round */
   /* The engine's work, also for its next session; and the reductions of that variant. */
   struct record_blob snapshot[SYMBOLIC_SNAPSHOTS];
   uint32_t reductions;
@@ -77,12 +77,12 @@ struct job_sets {
   struct job_nets *nets;
   /* All others begin as zero. */
   enum job_sets_state state;
-  struct symbolic *engine; /* both NULL between two sessions */
+  struct symbolic *engine; /* NULL between two sessions, as is `session` */
   struct session *session;
   struct sets_saved saved;
   /* Of the latest session. */
   struct search_stats stats;
-  const char *digits; /* of its states, or NULL */
+  const char *digits; /* the number of its states in decimal, or NULL */
   bool is_complete;   /* it has found all states */
   bool lacked_time;   /* --time has ended it */
   /* The abstraction that has proved all of safety but the absence of deadlocks; or NULL. */

@@ -23,7 +23,7 @@ struct findings {
     struct outcome_finding *at;
     uint32_t n, capacity;
   } list;
-  uint64_t cost;   /* that its searches may have */
+  uint64_t cost;   /* the most that the searches for conditions may cost */
   bool *asks;      /* by task: its conditions are to be tested */
   uint32_t safety; /* the task that has verified the assertions and invariants, or TS_NONE */
   bool asks_safety;
