@@ -20,7 +20,6 @@
 #include "base/guard.h"
 #include "base/system/system.h"
 #include "base/terminal.h"
-#include "report/result/expected.h"
 #include "report/trail/why.h"
 #include "search/frontier/frontier.h"
 #include "ts/memory.h"

@@ -2,6 +2,7 @@
  * one decides (buffers.h), and readings.c combines the readings. */
 #include "driver/state.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 
 /* The check without weak memory may take this long, or as long as the one with it did. */
@@ -148,8 +149,7 @@ static struct driver *check_aside(const struct options *o, const struct driver *
 /* Finds out whether the model fails without weak memory too. */
 static void check_plainly(const struct driver_request *request, struct driver *weak) {
   const double now = clock_now(), spent = now - weak->job.stop.began;
-  struct driver *d = check_aside(request->options, weak,
-                                 now + (spent > PLAIN_SECONDS ? spent : PLAIN_SECONDS));
+  struct driver *d = check_aside(request->options, weak, now + MAX_OF(spent, PLAIN_SECONDS));
   size_t size = 0;
   if (d == NULL)
     return;

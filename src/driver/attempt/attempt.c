@@ -295,8 +295,8 @@ static uint32_t width_of(const struct attempt *a, uint32_t all) {
   if (!threads->is_swarm || a->role == ATTEMPT_ASIDE)
     return 0;
   if (ranks_of_swarm(a) != NULL)
-    return bits_min32(a->plan->ranks->n, all);
-  return swarm_width(&a->search, a->plan->loaded->budget, bits_min32(threads->n, all));
+    return MIN_OF(a->plan->ranks->n, all);
+  return swarm_width(&a->search, a->plan->loaded->budget, MIN_OF(threads->n, all));
 }
 
 /* The runs of --runs share one time limit, and each has its own hash function. They stop once
@@ -317,7 +317,7 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
   a->has_result = false;
   while (runs.n < all && !runs.are_done) {
     if (width > 0)
-      search_wave(a, &runs, wave, all - runs.n < width ? all - runs.n : width);
+      search_wave(a, &runs, wave, MIN_OF(all - runs.n, width));
     else
       search_next(a, &runs, is_tentative);
     if (seconds > 0) {

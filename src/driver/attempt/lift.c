@@ -59,7 +59,7 @@ static bool is_renamed(const struct walk *w) {
 /* Call whenever both states are new. */
 static void represent(struct walk *w) {
   memcpy(row_of(w, COMPLETED), row_of(w, REAL), w->length);
-  w->longest = w->length > w->longest ? w->length : w->longest;
+  w->longest = MAX_OF(w->length, w->longest);
   if (w->lift->group != NULL)
     symmetry_represent(w->lift->group, row_of(w, STORED) + w->prefix, w->length - w->prefix,
                        w->who);

@@ -7,9 +7,9 @@
  */
 #include "driver/attempt/swarm.h"
 
-#include "driver/attempt/swarm_wave.h"
 #include "driver/observe/visitor.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "base/sink.h"
 #include "search/rules_traits.h"
@@ -87,7 +87,7 @@ static void swarm_listen(const struct swarm_wave *wave, bool waits, struct swarm
       return;
     }
     const struct swarm_news *other = message.bytes;
-    news->min_work = other->min_work < news->min_work ? other->min_work : news->min_work;
+    news->min_work = MIN_OF(other->min_work, news->min_work);
     news->is_interrupted |= other->is_interrupted;
     ++*n_over;
     free(message.bytes);
@@ -198,10 +198,10 @@ bool swarm_is_ended_by(const struct search_result *r) {
 uint32_t swarm_width(const struct search_options *options, const struct budget *budget,
                      uint32_t threads) {
   const uint64_t table = options->store.size + options->store.size / 4;
-  const uint64_t fit = budget_left_nominal(budget) / (table > MIN_SHARE ? table : MIN_SHARE);
+  const uint64_t fit = budget_left_nominal(budget) / MAX_OF(table, MIN_SHARE);
   threads =
       pool_fit((struct pool_threads){threads, options->parallel.stack_bytes, NULL}, budget);
-  return fit < 1 ? 1 : fit < threads ? (uint32_t)fit : threads;
+  return (uint32_t)MAX_OF(1, MIN_OF(fit, threads));
 }
 
 /* ---- one run ---- */

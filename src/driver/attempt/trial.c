@@ -8,6 +8,7 @@
  */
 #include "driver/attempt/trial.h"
 
+#include "base/bits.h"
 #include "ts/list.h"
 #include "ts/survey.h"
 
@@ -107,7 +108,7 @@ bool trial_judge(const struct ts *model, struct ts_group *group, struct budget *
   }
   while ((uint64_t)size * ts_stride(model->shape) > MAX_BYTES)
     size /= 2;
-  group->worth = sample(model, group, size < FEW_STATES ? size : FEW_STATES, budget);
+  group->worth = sample(model, group, MIN_OF(size, FEW_STATES), budget);
   if (group->worth == TS_USELESS && size > FEW_STATES)
     group->worth = sample(model, group, size, budget);
   const bool is_tried = group->worth != TS_UNTRIED;

@@ -11,10 +11,10 @@
 #include "options/errors.h"
 #include "options/settings.h"
 
+#include "base/ascii.h"
 #include "search/engine.h"
 #include "ts/claim.h"
 
-#include <ctype.h>
 #include <string.h>
 
 /* One side of the comparison: a command line and the methods that it names. */
@@ -35,10 +35,6 @@ static const char *read_side(struct side *s, const struct plan *p, const struct 
 
 /* ---- texts ---- */
 
-static bool is_word(char c) {
-  return isalnum((unsigned char)c) || c == '_';
-}
-
 /* Compares two expressions, ignoring white space that separates no words. Expressions with
  * quotes must match exactly. */
 static bool same_expression(const char *a, const char *b) {
@@ -50,7 +46,8 @@ static bool same_expression(const char *a, const char *b) {
     const size_t gap_a = strspn(a, " \t\r\n"), gap_b = strspn(b, " \t\r\n");
     a += gap_a;
     b += gap_b;
-    if (*a != *b || ((gap_a == 0) != (gap_b == 0) && is_word(last) && is_word(*a)))
+    if (*a != *b ||
+        ((gap_a == 0) != (gap_b == 0) && ascii_is_name_part(last) && ascii_is_name_part(*a)))
       return false;
     if (*a == '\0')
       return true;

@@ -4,6 +4,7 @@
  */
 #include "driver/checkpoint/unsound.h"
 
+#include "base/bits.h"
 #include "ir/embedded.h"
 #include "ir/model/static_value.h"
 #include "ir/model/visit.h"
@@ -252,7 +253,7 @@ static bool has_indexed_claim(const struct ir_model *m) {
 static bool is_in_option(struct span span) {
   static const char *const names[] = {"--invariant", "--ltl",   "--reachable",
                                       "expression",  "formula", "proposition"};
-  for (uint32_t i = 0; span.source != NULL && i < sizeof names / sizeof *names; i++)
+  for (uint32_t i = 0; span.source != NULL && i < COUNT_OF(names); i++)
     if (strcmp(span.source->name, names[i]) == 0)
       return true;
   return false;

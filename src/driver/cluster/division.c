@@ -11,19 +11,19 @@ enum { SAVED_PER_RANK = 4, MIN_SAVED = 12 };
 uint32_t division_lenders(const struct ranks *ranks, uint32_t cores, uint32_t spare) {
   const uint32_t near = ranks_on_host(ranks, 0);
   const uint32_t without_rank = cores > near ? cores - near : 0;
-  return spare > without_rank ? bits_min32(spare - without_rank, near - 1) : 0;
+  return spare > without_rank ? MIN_OF(spare - without_rank, near - 1) : 0;
 }
 
 uint32_t division_partitions(uint32_t members, bool is_saved) {
   if (!is_saved)
     return members;
   const uint32_t for_minimum = (MIN_SAVED + members - 1) / members;
-  const uint32_t each = for_minimum > SAVED_PER_RANK ? for_minimum : SAVED_PER_RANK;
-  return members * bits_min32(each, SEARCH_MAX_PARTITIONS / members);
+  const uint32_t each = MAX_OF(for_minimum, SAVED_PER_RANK);
+  return members * MIN_OF(each, SEARCH_MAX_PARTITIONS / members);
 }
 
 uint32_t division_members(const struct ranks *ranks, struct division d) {
-  return d.partitions == 0 ? 1 : bits_min32(d.partitions, ranks->n - d.lenders);
+  return d.partitions == 0 ? 1 : MIN_OF(d.partitions, ranks->n - d.lenders);
 }
 
 static bool is_near(const struct ranks *ranks, uint32_t rank) {

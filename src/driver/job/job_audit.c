@@ -194,8 +194,7 @@ static struct audit_task task_of(struct job *job, const struct attempt *a) {
       .reached = all_reached(a),
       .is_deadlock_free = r->guarantee == SEARCH_EXACT && !a->is_restricted &&
                           (a->search.deadlock_is_error || r->stats.deadlocks == 0),
-      .credit =
-          credit_of(job->plan, a, BASE_COST + (planned < PLAN_COST ? planned : PLAN_COST)),
+      .credit = credit_of(job->plan, a, BASE_COST + MIN_OF(planned, PLAN_COST)),
       .stepper_credit =
           is_interpreted(job->plan, a) ? credit_of(job->plan, a, STEPPER_COST) : 0,
       .must_stop = stop_callback,

@@ -6,6 +6,7 @@
 
 #include "base/clock.h"
 #include "base/exit_status.h"
+#include "base/switches.h"
 #include "base/system/system.h"
 #include "report/format/number.h"
 #include "search/rules_traits.h"
@@ -207,7 +208,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->store.skips_tree = job->settings.skips_tree;
   search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
-  search->store.scale = scale_factor();
+  search->store.scale = switches()->scale;
   search->profile = profile_of(plan, request, a);
   if (!loaded_runs_c(a->variant->loaded) && a->variant->loaded->ts->stateful == NULL)
     search->profiled = a->variant->loaded->ts;

@@ -55,7 +55,7 @@ static void divide(const struct job *job, struct job_request *request) {
     request->partitions = partitions;
   } else { /* a checkpoint may have had fewer */
     assert(request->spare_cores < plan->threads.n);
-    request->partitions = bits_min32(partitions, plan->threads.n - request->spare_cores);
+    request->partitions = MIN_OF(partitions, plan->threads.n - request->spare_cores);
   }
 }
 

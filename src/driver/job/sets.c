@@ -15,7 +15,7 @@ enum { RESERVE_PART = 16 }; /* the part of the budget that is kept to confirm an
 static uint32_t forced_winner(void) {
   static const char *const words[] = {"winner=0", "winner=1", "winner=2",
                                       "winner=3", "winner=4", "winner=coarse"};
-  for (uint32_t i = 0; i < sizeof words / sizeof *words; i++)
+  for (uint32_t i = 0; i < COUNT_OF(words); i++)
     if (sets_is_forced(words[i]))
       return 1 + i;
   return 0;

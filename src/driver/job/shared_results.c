@@ -14,6 +14,7 @@
 #include "driver/job/sharing.h"
 #include "driver/job/state.h"
 
+#include "base/bits.h"
 #include "report/trail/cycle.h"
 
 /* ---- riders that were not refuted ---- */
@@ -80,9 +81,9 @@ static void add_shared_stats(struct search_result *r, const struct search_stats 
   all->visited += own.visited;
   all->events += own.events;
   all->matched += own.matched;
-  all->peak.stored = all->stored > all->peak.stored ? all->stored : all->peak.stored;
+  all->peak.stored = MAX_OF(all->stored, all->peak.stored);
   const uint64_t depth = r->error.trail.n_events - (r->error.in_last_event ? 1 : 0);
-  all->depth = depth > all->depth ? depth : all->depth;
+  all->depth = MAX_OF(depth, all->depth);
   all->deadlocks = 0;
   all->level.known = false;
 }

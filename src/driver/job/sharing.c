@@ -21,15 +21,7 @@
 #include "ts/product/shape.h"
 #include "ts/symmetry.h"
 
-#include <assert.h>
-
 /* ---- who rides ---- */
-
-static const struct claim *claim_of(const struct plan *plan, uint32_t task,
-                                    const struct loaded *l) {
-  const uint32_t claim = plan->task[task].claim;
-  return claim == TS_NONE ? NULL : &l->ts->shape->claim[claim];
-}
 
 /* Sharing is one of the automatic reductions. A witness needs the search's paths, and a small
  * search in one of its pauses. */
@@ -43,9 +35,8 @@ static bool is_allowed(const struct plan *p) {
 }
 
 static bool is_candidate(const struct plan *plan, uint32_t task) {
-  const struct loaded *l = plan->loaded;
-  const struct claim *claim = claim_of(plan, task, l);
-  return claim != NULL && invariant_is(l->ts->shape, claim);
+  const struct claim *claim = plan_claim(plan, &plan->task[task]);
+  return claim != NULL && invariant_is(plan->loaded->ts->shape, claim);
 }
 
 /* A formula can be the carrier if its product has all states of the system. Then no claim may
@@ -55,7 +46,7 @@ static bool is_candidate(const struct plan *plan, uint32_t task) {
 uint64_t sharing_choose(const struct job_tasks *tasks, uint32_t carrier,
                         enum plan_stage stage) {
   const struct plan *plan = tasks->plan;
-  const struct claim *own = claim_of(plan, carrier, plan->loaded);
+  const struct claim *own = plan_claim(plan, &plan->task[carrier]);
   uint64_t riders = 0;
   if (!is_allowed(plan) || tasks->at[carrier].effort.is_alone ||
       (stage == PLAN_FIRST && plan->loaded->wants_control) ||
@@ -65,7 +56,7 @@ uint64_t sharing_choose(const struct job_tasks *tasks, uint32_t carrier,
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED && i + 1 < plan->n_tasks; i++) {
     const uint32_t task = sharing_task(tasks, carrier, i);
     if (is_candidate(plan, task) &&
-        (own == NULL || !claim_of(plan, task, plan->loaded)->has_cycles) &&
+        (own == NULL || !plan_claim(plan, &plan->task[task])->has_cycles) &&
         (stage != PLAN_FIRST || tasks->at[task].effort.first == 0))
       riders |= UINT64_C(1) << i;
   }
@@ -206,7 +197,8 @@ bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
   uint32_t n = 0;
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     if ((all >> i & 1) && is_candidate(tasks->plan, sharing_task(tasks, carrier, i))) {
-      r->listed[n++] = r->claim[i] = claim_of(tasks->plan, sharing_task(tasks, carrier, i), l);
+      r->listed[n++] = r->claim[i] =
+          &l->ts->shape->claim[tasks->plan->task[sharing_task(tasks, carrier, i)].claim];
       r->all |= UINT64_C(1) << i;
     }
   if (n == 0)

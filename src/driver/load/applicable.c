@@ -2,6 +2,7 @@
  * applicable.h. */
 #include "driver/load/applicable.h"
 
+#include "base/bits.h"
 #include "driver/load/exempt.h"
 #include "ir/embedded.h"
 #include "net/control.h"
@@ -45,7 +46,7 @@ static const struct {
 };
 
 bool applicable_is_ignored(const struct loaded *l, enum option option) {
-  for (uint32_t i = 0; i < sizeof requirements / sizeof *requirements; i++)
+  for (uint32_t i = 0; i < COUNT_OF(requirements); i++)
     if (requirements[i].option == option && requirements[i].values == 0 && requirements[i].mild)
       return !(l->language->supports & requirements[i].heeds);
   return false;
@@ -106,7 +107,7 @@ const char *applicable_to_language(struct loaded *l) {
             "warning: --reduce merge, dead, slice, join, calls and symmetry have no effect in "
             "models of the language %s\n",
             l->language->name);
-  for (uint32_t i = 0; i < sizeof requirements / sizeof *requirements; i++) {
+  for (uint32_t i = 0; i < COUNT_OF(requirements); i++) {
     const struct option_entry *e = options_entry(requirements[i].option);
     const struct option_value *v = &l->o->value[requirements[i].option];
     const uint64_t values = e->kind == OPTION_CHOICE ? UINT64_C(1) << v->number : v->number;

@@ -1,6 +1,7 @@
 /* buffers.c - the order of the passes under weak memory, and their options. See buffers.h. */
 #include "driver/load/buffers.h"
 
+#include "base/bits.h"
 #include "base/source.h"
 #include "ts/weak.h"
 
@@ -145,7 +146,7 @@ static void make_plain(struct options *o) {
       OPTION_MEMORY_MODEL, OPTION_TRAIL,      OPTION_CHECKPOINT, OPTION_MPI,
       OPTION_EXPECT,       OPTION_KEEP_GOING, OPTION_MAX_ERRORS, OPTION_ALL_TRAILS,
       OPTION_FAIL_FAST,    OPTION_JSON,       OPTION_JUNIT,      OPTION_RESUME};
-  for (uint32_t i = 0; i < sizeof omitted / sizeof *omitted; i++)
+  for (uint32_t i = 0; i < COUNT_OF(omitted); i++)
     options_remove(o, omitted[i]);
   options_add(o, "--fail-fast");
   o->value[OPTION_WARN].number |= OPTIONS_WARN_NO_VACUITY;

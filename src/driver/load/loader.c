@@ -10,6 +10,7 @@
 #include "driver/load/exempt.h"
 #include "driver/load/loaded.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "base/disk.h"
 #include "base/exit_status.h"
@@ -283,9 +284,8 @@ bool loaded_is_manual(const struct options *o) {
       OPTION_MOVE_AFTER, OPTION_RUNS,         OPTION_KEEP_GOING, OPTION_STATS,
       OPTION_MAX_STATES, OPTION_MAX_DEPTH,    OPTION_MAX_VISITS, OPTION_CHECK,
       OPTION_SELF_CHECK, OPTION_MAX_ERRORS,   OPTION_ALL_TRAILS};
-  return o->value[OPTION_PLAN].given
-             ? o->value[OPTION_PLAN].number != OPTIONS_PLAN_AUTO
-             : options_any_given(o, manual, sizeof manual / sizeof *manual);
+  return o->value[OPTION_PLAN].given ? o->value[OPTION_PLAN].number != OPTIONS_PLAN_AUTO
+                                     : options_any_given(o, manual, COUNT_OF(manual));
 }
 
 /* Claims that --property leaves unchecked would only hinder the reductions. They stay where the
@@ -295,7 +295,7 @@ static bool may_skip_claims(const struct options *o) {
   const struct option_value *v = o->value;
   return o->command == COMMAND_CHECK && !o->is_for_spin && v[OPTION_PROPERTY].given &&
          !(v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) &&
-         !options_any_given(o, keeps, sizeof keeps / sizeof *keeps) &&
+         !options_any_given(o, keeps, COUNT_OF(keeps)) &&
          (v[OPTION_REDUCE].given || !loaded_is_manual(o));
 }
 

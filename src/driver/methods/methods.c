@@ -9,6 +9,7 @@
 #include "driver/methods/reductions.h"
 
 #include "base/arena.h"
+#include "base/bits.h"
 #include "options/method_names.h"
 #include "search/engine.h"
 #include "search/frontier/frontier.h"
@@ -83,7 +84,7 @@ static void set(struct search_store_options *store, int word, uint32_t number) {
  * index, or WORDS if it is invalid. */
 static int read_word(const char *text, size_t n, struct search_store_options *store) {
   size_t length = strcspn(text, "=+");
-  length = length < n ? length : n;
+  length = MIN_OF(length, n);
   for (int i = 0; i < WORDS; i++) {
     const struct word *word = &words[i];
     char *end;
@@ -435,7 +436,7 @@ static const char *explicit_option(const struct options *o, const struct loaded 
                                     OPTION_KEEP_GOING,   OPTION_MAX_STATES, OPTION_MAX_DEPTH,
                                     OPTION_MAX_VISITS,   OPTION_MAX_ERRORS, OPTION_ALL_TRAILS,
                                     OPTION_CHECK,        OPTION_SELF_CHECK};
-  for (uint32_t i = 0; i < sizeof own / sizeof *own; i++)
+  for (uint32_t i = 0; i < COUNT_OF(own); i++)
     if (o->value[own[i]].given)
       return options_entry(own[i])->name;
   if (o->value[OPTION_MPI].given &&

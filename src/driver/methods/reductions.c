@@ -10,6 +10,7 @@
 
 #include "options/method_names.h"
 
+#include "base/ascii.h"
 #include "base/bits.h"
 #include "search/reduce/reduce.h"
 
@@ -305,7 +306,7 @@ const char *reductions_order_actions(const struct options *o, struct loaded *l,
   if (strcmp(text, "model") == 0)
     return NULL;
   if (!reverse && strcmp(text, "random") != 0) {
-    if (strncmp(text, "random:", 7) == 0 && text[7] >= '0' && text[7] <= '9')
+    if (strncmp(text, "random:", 7) == 0 && ascii_is_digit(text[7]))
       seed = strtoull(text + 7, &end, 10);
     if (end == NULL || *end != '\0')
       return "--action-order must be model, reverse or random:SEED";

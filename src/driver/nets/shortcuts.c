@@ -190,11 +190,11 @@ static uint64_t temporal_search(struct shortcuts *s) {
   const uint64_t usual = query->kind == NET_CTL ? CTL_DOUBLINGS : LTL_DOUBLINGS;
   uint64_t work = (MIN_WORK + 4 * (uint64_t)q->model->net->n_transitions)
                   << (round <= usual ? round - 1 : usual + (uint64_t)__builtin_ctzll(round));
-  work = work < MAX_WORK ? work : MAX_WORK;
+  work = MIN_OF(work, MAX_WORK);
   struct arena *scratch = arena_open_nested(s->arena);
   struct near *near = near_open(s->queries.model->fire, s->queries.initial,
                                 bits_next_random(&s->random), scratch);
-  (query->kind == NET_CTL ? search_ctl : search_ltl)(s, query, near, work < fits ? work : fits);
+  (query->kind == NET_CTL ? search_ctl : search_ltl)(s, query, near, MIN_OF(work, fits));
   work = near_work(near);
   arena_close(scratch);
   answers_collect(s->nets);
@@ -272,7 +272,7 @@ static void conclude_proofs(struct shortcuts *s) {
   for (uint32_t i = 0; i < q->n; i++) {
     if (q->query[i].technique < NET_BY_INVARIANTS)
       return;
-    technique = q->query[i].technique > technique ? q->query[i].technique : technique;
+    technique = MAX_OF(q->query[i].technique, technique);
   }
   struct attempt *a = answers_begin(s->nets, s->task, queries_technique(technique));
   if (a != NULL)
@@ -428,10 +428,10 @@ static void begin(struct shortcuts *s, uint64_t cost) {
     s->walker = walker_open(&s->queries, bits_next_random(&s->random), s->arena);
   proofs_by_invariants(s);
   conclude_proofs(s);
-  walk(s, (count_open(s) < MAX_SHARES ? count_open(s) : MAX_SHARES) * cost);
+  walk(s, MIN_OF(count_open(s), MAX_SHARES) * cost);
   const bool has_ended =
       !shortcuts_have_verdict(s) || !may_go_on(s, 0) || soundness_by_rules(s, FEW_STATES);
-  const uint32_t shares = count_open(s) < MAX_SHARES ? count_open(s) : MAX_SHARES;
+  const uint32_t shares = MIN_OF(count_open(s), MAX_SHARES);
   cost *= shortcuts_have_verdict(s) ? 3 : (shares + 1) / 2 * 10;
   start_solver(s, SOLVER_FACTOR * cost);
   walk(s, cost);

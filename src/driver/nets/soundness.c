@@ -2,7 +2,6 @@
  * of it (net/decide/workflow.h). An error is translated to the original net. */
 #include "driver/nets/answers.h"
 #include "driver/nets/state.h"
-#include "driver/plan/plan.h"
 
 #include "net/decide/workflow.h"
 #include "net/fire.h"

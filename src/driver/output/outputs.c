@@ -3,6 +3,7 @@
 
 #include "driver/output/target.h"
 
+#include "base/bits.h"
 #include "base/source.h"
 #include "report/format/outfile.h"
 #include "report/result/junit.h"
@@ -60,7 +61,7 @@ const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
       {OPTION_TRAIL, o->value[OPTION_TRAIL].text, &outfile_trail, o->value[OPTION_FORCE].given},
       {OPTION_CHECKPOINT, checkpoint, &outfile_checkpoint, o->value[OPTION_FORCE].given}};
   char why[TARGET_MESSAGE_SIZE];
-  const bool refused = target_any_refused(target, sizeof target / sizeof *target, l, why);
+  const bool refused = target_any_refused(target, COUNT_OF(target), l, why);
   return refused ? arena_text(l->arena, why, strlen(why)) : NULL;
 }
 
@@ -73,7 +74,7 @@ static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
                                 &outfile_trail, o->value[OPTION_FORCE].given};
   char why[TARGET_MESSAGE_SIZE];
   bool refused = target_refused(&target, l->arena, why);
-  for (uint32_t i = 0; i < sizeof reports / sizeof *reports && !refused; i++) {
+  for (uint32_t i = 0; i < COUNT_OF(reports) && !refused; i++) {
     const char *path = o->value[reports[i].option].text;
     refused = path != NULL && source_same_file(path, rerun->trail_path);
     if (refused)
@@ -209,7 +210,7 @@ void outputs_write_lost(const struct options *o, const char *reason) {
                                .model = o->operand[0],
                                .verdict = OUTCOME_INCONCLUSIVE,
                                .reason = reason};
-  for (const struct report *r = reports; r < reports + sizeof reports / sizeof *reports; r++) {
+  for (const struct report *r = reports; r < reports + COUNT_OF(reports); r++) {
     const struct target target = {r->option, o->value[r->option].text, r->kind, false};
     char why[TARGET_MESSAGE_SIZE];
     struct outfile out;

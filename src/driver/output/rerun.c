@@ -9,11 +9,11 @@
 #include "driver/load/buffers.h"
 #include "options/shell_quote.h"
 
+#include "base/ascii.h"
 #include "base/staged.h"
 #include "base/system/system.h"
 #include "report/trail/trailfile.h"
 
-#include <ctype.h>
 #include <limits.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -189,8 +189,7 @@ bool rerun_name(struct rerun *r, const char *property, uint32_t number) {
     return rerun_suffix(r, ".safety");
   const size_t length = strspn(property, word);
   const bool is_suitable = property[length] == '\0' && length <= MAX_NAME &&
-                           !isdigit((unsigned char)*property) &&
-                           strcmp(property, "safety") != 0;
+                           !ascii_is_digit(*property) && strcmp(property, "safety") != 0;
   return rerun_suffix(r, is_suitable ? arena_printf(arena, ".%s", property)
                                      : arena_printf(arena, ".property-%u", number));
 }

@@ -4,6 +4,7 @@
 #include "driver/load/headers.h"
 #include "driver/load/loader.h"
 
+#include "base/bits.h"
 #include "base/source.h"
 
 #include <dirent.h>
@@ -52,9 +53,9 @@ static bool check_names(struct options *o) {
   static const enum option output[] = {OPTION_TRAIL,   OPTION_JSON,  OPTION_OUTPUT,
                                        OPTION_RESULTS, OPTION_CHART, OPTION_SVG,
                                        OPTION_HTML,    OPTION_JUNIT, OPTION_WRITE_BASELINE};
-  struct target target[sizeof output / sizeof *output];
+  struct target target[COUNT_OF(output)];
   uint32_t n = 0;
-  for (uint32_t i = 0; i < sizeof output / sizeof *output; i++)
+  for (uint32_t i = 0; i < COUNT_OF(output); i++)
     if (o->value[output[i]].given)
       target[n++] = (struct target){.option = output[i], .path = o->value[output[i]].text};
   char why[TARGET_MESSAGE_SIZE];

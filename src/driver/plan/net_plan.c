@@ -1,6 +1,7 @@
 /* net_plan.c - the tasks that a net adds to the plan. See net_plan.h. */
 #include "driver/plan/net_plan.h"
 
+#include "base/bits.h"
 #include "net/decide/distance.h"
 #include "net/decide/slice.h"
 
@@ -24,7 +25,7 @@ bool plan_may_reduce_net(const struct plan *p) {
   static const enum option prevents[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_STORE,
                                          OPTION_FORGET,     OPTION_RUNS,   OPTION_CHECK,
                                          OPTION_SELF_CHECK};
-  return !options_any_given(p->o, prevents, sizeof prevents / sizeof *prevents) &&
+  return !options_any_given(p->o, prevents, COUNT_OF(prevents)) &&
          loaded_net(p->loaded) != NULL && plan_chooses_methods(p);
 }
 

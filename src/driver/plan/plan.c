@@ -10,6 +10,7 @@
 #include "driver/load/claim_names.h"
 #include "driver/methods/reductions.h"
 
+#include "base/bits.h"
 #include "net/decide/samples.h"
 #include "search/cycles/fairness.h"
 #include "search/engine.h"
@@ -202,7 +203,7 @@ struct search_options plan_methods(const struct plan *p, const struct plan_task 
   struct search_options search = p->search;
   const struct rules_case judged = plan_case(p, task, &search);
   search.parallel.partitions = partitions;
-  search.parallel.threads = partitions < p->threads.n ? partitions : p->threads.n;
+  search.parallel.threads = MIN_OF(partitions, p->threads.n);
   if (p->cluster != NULL) {
     search.parallel.ranks = partitions > 0 ? p->ranks : NULL;
     search.parallel.latency = p->cluster->latency;
@@ -389,7 +390,7 @@ static bool may_fall_back(const struct plan *p) {
   static const enum option prevents[] = {OPTION_PROPERTY, OPTION_LTL,     OPTION_CYCLES,
                                          OPTION_FAIRNESS, OPTION_QUERIES, OPTION_CHECKPOINT,
                                          OPTION_RESUME};
-  return !options_any_given(p->o, prevents, sizeof prevents / sizeof *prevents) &&
+  return !options_any_given(p->o, prevents, COUNT_OF(prevents)) &&
          !(p->loaded->named & ~(unsigned)REDUCE_POR);
 }
 

@@ -8,17 +8,11 @@
 
 #include "options/options.h"
 
-#include <stdlib.h>
-
-static inline uint32_t scale_factor(void) {
-  const char *text = getenv("CAIRN_SCALE");
-  const long long n = text == NULL ? 1 : strtoll(text, NULL, 10);
-  return n < 1 ? 1 : n > UINT32_MAX ? UINT32_MAX : (uint32_t)n;
-}
+#include "base/switches.h"
 
 /* Rounds up, since a bound of 0 usually means none. */
 static inline uint64_t scale_threshold(uint64_t threshold) {
-  return threshold > 0 ? (threshold - 1) / scale_factor() + 1 : 0;
+  return threshold > 0 ? (threshold - 1) / switches()->scale + 1 : 0;
 }
 
 /* The state limit of a first search: --plan-after, or its scaled default. */

@@ -14,6 +14,7 @@
 #include "driver/load/applicable.h"
 #include "driver/methods/reductions.h"
 
+#include "base/bits.h"
 #include "search/frontier/frontier.h"
 #include "ts/memory.h"
 #include "ts/stepper.h"
@@ -36,7 +37,7 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
     return false;
   return strcmp(l->language->name, "promela") == 0 ||
          ((loaded_is_compiled(l) || loaded_net(l) != NULL) &&
-          options_any_given(o, property, sizeof property / sizeof *property));
+          options_any_given(o, property, COUNT_OF(property)));
 }
 
 enum option stages_displaced_by(const struct options *o, const struct loaded *l) {
@@ -44,7 +45,7 @@ enum option stages_displaced_by(const struct options *o, const struct loaded *l)
                                        OPTION_ALL_TRAILS};
   struct options without = *o;
   enum option found = OPTIONS;
-  for (size_t i = 0; i < sizeof counts / sizeof *counts; i++) {
+  for (size_t i = 0; i < COUNT_OF(counts); i++) {
     found = o->value[counts[i]].given ? counts[i] : found;
     without.value[counts[i]].given = false;
   }
@@ -57,7 +58,7 @@ bool stages_may_use_sets(const struct plan *p) {
                                          OPTION_STATS};
   const struct ts_stepper *stepper = p->loaded->ts->stepper;
   return p->o->value[OPTION_ENGINE].number == OPTIONS_ENGINE_AUTO && plan_chooses_methods(p) &&
-         !options_any_given(p->o, prevents, sizeof prevents / sizeof *prevents) &&
+         !options_any_given(p->o, prevents, COUNT_OF(prevents)) &&
          !options_warn_truncation(p->o) && stepper != NULL && stepper->obstacle == NULL;
 }
 

@@ -10,29 +10,24 @@
 
 #include "base/bits.h"
 #include "base/machine.h"
+#include "base/switches.h"
 #include "base/thread.h"
 #include "ts/memory.h"
 
 #include <assert.h>
-#include <stdlib.h>
 
 /* The memory budget needed for each automatic worker. */
 static const uint64_t WORKER_BYTES = UINT64_C(64) << 20;
 
 /* CAIRN_CPUS makes automatic threads independent of the machine. */
 static uint64_t count_cpus(uint32_t of_machine) {
-  const char *text = getenv("CAIRN_CPUS");
-  char *end = NULL;
-  const long long n = text == NULL ? 0 : strtoll(text, &end, 10);
-  return n > 0 && *end == '\0' ? (uint64_t)n : of_machine;
+  return switches()->cpus > 0 ? switches()->cpus : of_machine;
 }
 
 static uint32_t fit_workers(uint64_t cpus, uint64_t memory) {
   assert(options_entry(OPTION_THREADS)->high == THREADS_MAX);
-  const uint64_t max = THREADS_MAX;
-  uint64_t n = memory / scale_threshold(WORKER_BYTES);
-  n = n < cpus ? n : cpus;
-  return (uint32_t)(n < 1 ? 1 : n < max ? n : max);
+  const uint64_t n = MIN_OF(memory / scale_threshold(WORKER_BYTES), cpus);
+  return (uint32_t)MAX_OF(1, MIN_OF(n, THREADS_MAX));
 }
 
 uint32_t threads_automatic(uint64_t memory) {
@@ -54,9 +49,8 @@ static struct plan_threads threads_of_ranks(const struct plan *p) {
   if (!p->is_automatic || v[OPTION_THREADS].number == 1)
     return t;
   t.is_automatic = t.are_wanted = true;
-  t.n =
-      bits_min32(ranks_on_host(p->ranks, 0) + 1,
-                 fit_workers(count_cpus(machine_job_cpus()), budget_limit(p->loaded->budget)));
+  t.n = MIN_OF(ranks_on_host(p->ranks, 0) + 1,
+               fit_workers(count_cpus(machine_job_cpus()), budget_limit(p->loaded->budget)));
   return t;
 }
 
@@ -91,7 +85,7 @@ void threads_choose(struct plan *p) {
   if (t->is_automatic && (t->are_wanted || v[OPTION_RESUME].given))
     t->n = threads_automatic(budget_limit(p->loaded->budget));
   if (t->is_automatic && t->are_wanted && p->mode.max_cores > 0) {
-    t->n = t->n < p->mode.max_cores ? t->n : p->mode.max_cores;
+    t->n = MIN_OF(t->n, p->mode.max_cores);
     atomic_store(p->mode.is_short_of_cores, t->n < count_cpus(machine_cpus("")));
   }
   t->is_swarm = v[OPTION_RUNS].number > 1 && asked->given && t->are_wanted && allows_swarm(p);
@@ -137,7 +131,7 @@ uint32_t threads_partitions(const struct plan *p, const struct plan_task *task) 
  * descriptor for each. */
 static uint64_t sequence_bytes(uint64_t stride) {
   const uint64_t short_rows = 4098 * stride, long_rows = (1 << 20) + 66 * stride;
-  return (short_rows < long_rows ? short_rows : long_rows) + (192 << 10);
+  return MIN_OF(short_rows, long_rows) + (192 << 10);
 }
 
 enum { JOIN_BYTES = (2 << 20) + 64 }; /* bounds the table of native/emit/join.inc */

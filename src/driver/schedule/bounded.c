@@ -49,9 +49,9 @@ static bool is_within(void *bounded, const struct search_stats *stats, uint64_t 
   if (*due == 0 || work >= b->count)
     b->count =
         most->states > 0 ? work + bounded_work_to_exceed(most->states, stats) : UINT64_MAX;
-  *due = bits_min(b->watch, b->count);
+  *due = MIN_OF(b->watch, b->count);
   if (most->cost > 0)
-    *due = bits_min(*due, work + COST_WORK);
+    *due = MIN_OF(*due, work + COST_WORK);
   const uint64_t cost =
       search_cost(shape, stats, work) - search_cost(shape, &a->result.stats, a->result.work);
   const uint64_t steps = most->steps + most->steps_per_state * stats->stored;
@@ -64,7 +64,7 @@ static bool is_within(void *bounded, const struct search_stats *stats, uint64_t 
 uint64_t bounded_opening_cost(const struct ts_shape *shape) {
   const uint64_t cost =
       scale_threshold(OPENING_COST + (uint64_t)ACTION_COST * shape->n_actions);
-  return cost > MIN_OPENING_COST ? cost : MIN_OPENING_COST;
+  return MAX_OF(cost, MIN_OPENING_COST);
 }
 
 static uint64_t luby(uint64_t n) {
@@ -121,7 +121,7 @@ static void run_restarts(struct bounded *b) {
     const uint64_t states = choose_restart(b, &a->search);
     b->bounds = (struct attempt_bounds){.states = states, .cost = states * STATE_COST};
     if (b->restarts.cuts_last)
-      b->bounds.cost = bits_min(b->bounds.cost, cost_left(b, opening) + 1);
+      b->bounds.cost = MIN_OF(b->bounds.cost, cost_left(b, opening) + 1);
     a->search.pause.ticks = attempt_ticks(b->bounds.cost);
     a->search.seed = seed + b->restarts.next++ * SEED_STEP;
     attempt_clear_result(a);

@@ -5,6 +5,8 @@
 
 #include "driver/schedule/scheduler.h"
 
+#include "base/bits.h"
+
 /* A search ends at the first of these that it reaches; 0: no bound. The cost (search_cost()) of
  * a search that is continued counts from where it was suspended. */
 struct attempt_bounds {
@@ -38,7 +40,7 @@ struct bounded {
 /* A lower bound on the work needed to exceed `states` states; 0 if the search already has. */
 static inline uint64_t bounded_work_to_exceed(uint64_t states,
                                               const struct search_stats *stats) {
-  const uint64_t seen = stats->stored > stats->visited ? stats->stored : stats->visited;
+  const uint64_t seen = MAX_OF(stats->stored, stats->visited);
   return seen > states ? 0 : states - seen + 1;
 }
 

@@ -21,7 +21,7 @@ static uint32_t cores_for_waiting(const struct plan *plan, uint32_t waiting_task
   if (!plan->is_automatic || !plan->threads.is_automatic || all <= THREADS_FOR_CYCLES)
     return 0;
   const uint32_t wanted = waiting_tasks + (all >= PROBES_FROM ? 1 : 0);
-  return bits_min32(wanted, bits_min32(all / 2, all - THREADS_FOR_CYCLES));
+  return MIN_OF(wanted, MIN_OF(all / 2, all - THREADS_FOR_CYCLES));
 }
 
 /* Threads give cores to the racers in the middle of a search, but ranks cannot. An engine that
@@ -33,7 +33,7 @@ uint32_t cores_to_spare(const struct scheduler *sched, uint32_t waiting_tasks) {
     return for_waiting;
   const bool may_start = sched->sets->state == SETS_UNTRIED && stages_may_use_sets(plan) &&
                          session_is_needed(sched->tasks);
-  return for_waiting + bits_min32(may_start ? 1 : cores_wanted(sched), plan->threads.n / 2);
+  return for_waiting + MIN_OF(may_start ? 1 : cores_wanted(sched), plan->threads.n / 2);
 }
 
 /* The racers have the lenders' cores. If there are none, they compete with a rank for one. */
@@ -44,17 +44,16 @@ static struct job_cores divide_beside_ranks(const struct job_tasks *tasks, uint3
           ? 1
           : division_near_members(tasks->plan->ranks, tasks->leader->division);
   const uint32_t others = all > members ? all - members : 0;
-  struct job_cores cores = {
-      .racers = bits_min32(racers, bits_min32(others > 0 ? others : 1, all / 2))};
-  cores.leader = bits_min32(members, all - cores.racers);
+  struct job_cores cores = {.racers = MIN_OF(racers, MIN_OF(others > 0 ? others : 1, all / 2))};
+  cores.leader = MIN_OF(members, all - cores.racers);
   cores.spare = all - cores.leader - cores.racers;
   return cores;
 }
 
 struct job_cores cores_divide(uint32_t all, uint32_t partitions, uint32_t racers) {
-  const uint32_t owned = partitions == 0 ? 1 : bits_min32(partitions, all);
-  struct job_cores cores = {.racers = bits_min32(racers, all / 2)};
-  cores.leader = owned - bits_min32(cores.racers, owned / 2);
+  const uint32_t owned = partitions == 0 ? 1 : MIN_OF(partitions, all);
+  struct job_cores cores = {.racers = MIN_OF(racers, all / 2)};
+  cores.leader = owned - MIN_OF(cores.racers, owned / 2);
   assert(cores.leader >= 1 && cores.leader + cores.racers <= all);
   cores.spare = all - cores.leader - cores.racers;
   return cores;
@@ -96,7 +95,7 @@ void cores_assign(struct scheduler *sched) {
   note_busy(sched, sched->cores.leader);
   uint32_t left = sched->cores.racers;
   for (const struct activity_row *row = activities; row->activity != NULL; row++) {
-    const uint32_t cores = bits_min32(left, wanted_by(sched, row));
+    const uint32_t cores = MIN_OF(left, wanted_by(sched, row));
     left -= cores;
     if (cores > 0)
       row->activity->use_cores(sched, cores);
@@ -129,8 +128,8 @@ void cores_start_slices(struct scheduler *sched, bool leader_waits) {
   const struct job_cores cores = sched->cores;
   const uint32_t running = beside_start(sched, cores_for_slices(cores, leader_waits));
   const uint32_t borrowed = running > cores.spare ? running - cores.spare : 0;
-  const uint32_t threads = bits_min32(leader_partitions(sched->tasks), sched->plan->threads.n);
-  const uint32_t working = cores.leader - bits_min32(borrowed, cores.leader - 1);
+  const uint32_t threads = MIN_OF(leader_partitions(sched->tasks), sched->plan->threads.n);
+  const uint32_t working = cores.leader - MIN_OF(borrowed, cores.leader - 1);
   sched->cpu.threads.busy_cores = threads > working ? threads - working : 0;
   note_busy(sched, leader_waits ? 0 : working);
 }

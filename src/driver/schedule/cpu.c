@@ -2,9 +2,9 @@
 #include "driver/schedule/cpu.h"
 
 #include "base/clock.h"
+#include "base/switches.h"
 
 #include <assert.h>
-#include <stdlib.h>
 
 static const char *const names[JOB_OTHER + 1] = {
 #define ACCOUNT(constant, name) [JOB_##constant] = (name),
@@ -23,7 +23,7 @@ const char *cpu_name(unsigned account) {
 void cpu_open(struct cpu *cpu) {
   *cpu = (struct cpu){.began = clock_thread_cpu(), .current = JOB_OTHER};
   cpu->changed = cpu->began;
-  cpu->threads.measures_path = getenv("CAIRN_PATH") != NULL;
+  cpu->threads.measures_path = switches()->measures_path;
 }
 
 static void update_account(struct cpu *cpu) {

@@ -11,6 +11,8 @@
 #include "driver/schedule/bounded.h"
 #include "driver/schedule/waiting.h"
 
+#include "base/bits.h"
+
 #include <assert.h>
 
 enum {
@@ -52,7 +54,7 @@ static uint64_t limit_for_soundness(const struct plan *p, uint32_t task, uint64_
     return states;
   const struct ts_shape *shape = p->loaded->ts->shape;
   const uint64_t most = 1 + SOUND_ITEMS / ((uint64_t)ts_stride(shape) + shape->n_actions);
-  return most < states ? most : states;
+  return MIN_OF(most, states);
 }
 
 static struct attempt_bounds first_bounds(const struct job_tasks *tasks, uint32_t task) {
@@ -61,7 +63,7 @@ static struct attempt_bounds first_bounds(const struct job_tasks *tasks, uint32_
   if (!tasks->plan->is_automatic)
     return b;
   const uint64_t few = scale_threshold(FEW_STATES), each = scale_threshold(LARGE_STATES);
-  const double whole = (double)FIRST_COST * (double)(all > few ? all : few);
+  const double whole = (double)FIRST_COST * (double)MAX_OF(all, few);
   if (is_known_large(tasks) && all > each)
     b.states = each + (all - each) / LARGE_PART / tasks->plan->n_tasks;
   const double part = (double)b.states / (double)all;

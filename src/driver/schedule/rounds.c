@@ -6,6 +6,9 @@
 #include "driver/schedule/cpu.h"
 #include "driver/symbolic/session.h"
 
+#include "base/bits.h"
+#include "base/switches.h"
+
 #include <assert.h>
 #include <string.h>
 
@@ -18,10 +21,6 @@ enum {
 };
 /* Costs are estimates, so a slice on a spare core is planned for this part of its time. */
 static const double SPARE_LOAD = 0.8;
-
-static double smaller(double a, double b) {
-  return a < b ? a : b;
-}
 
 /* Answers of the symbolic engine end a round. The remaining slices are offered again. */
 static bool may_serve(const struct scheduler *sched, enum activity_phase phase) {
@@ -62,28 +61,17 @@ static uint64_t given_to(const struct activity_row *row, const struct activity_s
   return cost;
 }
 
-static bool has_word(const char *list, const char *word) {
-  for (const char *at = list; *at != '\0'; at += strspn(at, ",")) {
-    const size_t length = strcspn(at, ",");
-    if (length == strlen(word) && strncmp(at, word, length) == 0)
-      return true;
-    at += length;
-  }
-  return false;
-}
-
 /* The cost of a slice, as tests force it. The searches of the account in CAIRN_WINNER get one
  * slice that is enough for a small model, and no others get any. Nor do those of the accounts
  * in CAIRN_WITHOUT. */
 static uint64_t forced_cost(const struct activity_row *row, const struct activity_slice *s,
                             uint64_t cost) {
-  const char *winner = getenv("CAIRN_WINNER"), *without = getenv("CAIRN_WITHOUT");
-  const char *name = cpu_name(row->account);
+  const char *winner = switches()->winner, *name = cpu_name(row->account);
   if (row->activity->choose == NULL)
     return cost;
   if (winner != NULL)
     return strcmp(winner, name) == 0 && given_to(row, s) == 0 ? FORCED_COST : 0;
-  return without != NULL && has_word(without, name) ? 0 : cost;
+  return switches_has_word(switches()->without, name) ? 0 : cost;
 }
 
 /* ---- rounds ---- */
@@ -93,8 +81,8 @@ static double head_start(const struct plan *plan, const struct activity_head *he
   if (r->phase != ACTIVITY_ROUND)
     return 0;
   const double by_work = head->work * (double)scale_first_states(plan->o) * r->at->rate;
-  return smaller(head->pace * earned,
-                 smaller((double)scale_threshold((uint64_t)head->cost), by_work));
+  return MIN_OF(head->pace * earned,
+                MIN_OF((double)scale_threshold((uint64_t)head->cost), by_work));
 }
 
 /* Credits the row's account with `earned`, and returns what it may spend. */
@@ -107,7 +95,7 @@ static uint64_t credit(const struct activity_row *row, const struct activity_sli
   const double left = row->weight * ((double)effort->first_cost + all) +
                       head_start(s->sched->plan, &row->head, all, r) -
                       (double)effort->spent[row->account];
-  return left > 0 ? (uint64_t)smaller(left, 0x1p62) : 0;
+  return left > 0 ? (uint64_t)MIN_OF(left, 0x1p62) : 0;
 }
 
 static void serve_row(struct scheduler *sched, uint32_t task, const struct activity_row *row,

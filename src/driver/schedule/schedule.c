@@ -128,7 +128,7 @@ static uint64_t fill_spare(const struct leader *l) {
   struct leader_position at = position_of(l);
   const uint64_t least = (uint64_t)((double)scale_threshold(SPARE_COST) / at.rate) + 1;
   const uint64_t part = l->work / SPARE_PART;
-  at.latest = bits_min(at.latest, l->work + (part > least ? part : least));
+  at.latest = MIN_OF(at.latest, l->work + MAX_OF(part, least));
   rounds_fill_spare(l->sched, &at);
   return at.latest;
 }
@@ -138,7 +138,7 @@ static uint64_t fill_spare(const struct leader *l) {
 static uint64_t likely_cost(const struct leader *l) {
   enum { MAX_FACTOR = 3, EXTRA_PER_WORK = 130 };
   const uint64_t cost = cost_so_far(l);
-  return bits_min(MAX_FACTOR * cost, cost + EXTRA_PER_WORK * l->work);
+  return MIN_OF(MAX_FACTOR * cost, cost + EXTRA_PER_WORK * l->work);
 }
 
 /* Rounds are too far apart to divide a core evenly with the symbolic engine. Credits that with
@@ -153,7 +153,7 @@ static uint64_t share_core(struct leader *l) {
   if (cost > l->shared_cost && (l->shared_cost > 0 || l->work < 2 * LARGE_WORK))
     l->sched->timing.leaders_cost += cost - l->shared_cost;
   l->shared_cost = cost;
-  return l->work + bits_min(l->work / SPARE_PART, LARGE_WORK);
+  return l->work + MIN_OF(l->work / SPARE_PART, LARGE_WORK);
 }
 
 /* Once memory is short, all slices are collected, so that theirs can be freed. */
@@ -165,9 +165,9 @@ static void plan_ahead(struct leader *l) {
   if (is_round)
     hold_round(l);
   const uint64_t watch = l->work + tasks_watch_memory(l->tasks);
-  const uint64_t spare = bits_min(fill_spare(l), share_core(l));
-  l->due = bits_min(bits_min(effort_of(l)->next_round, watch),
-                    bits_min(spare, slices_next_due(sched)));
+  const uint64_t spare = MIN_OF(fill_spare(l), share_core(l));
+  l->due =
+      MIN_OF(MIN_OF(effort_of(l)->next_round, watch), MIN_OF(spare, slices_next_due(sched)));
 }
 
 /* There is none while each waiting task has a spare core. An activity that works between its

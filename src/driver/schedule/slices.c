@@ -7,6 +7,7 @@
 #include "driver/schedule/cpu.h"
 #include "driver/schedule/waiting.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 
 #include <assert.h>
@@ -38,7 +39,7 @@ static void conclude(const struct activity_row *row, const struct activity_slice
 uint64_t slices_next_due(const struct scheduler *sched) {
   uint64_t due = UINT64_MAX;
   for (const struct beside *b = sched->beside; b != NULL; b = b->next)
-    due = b->due < due ? b->due : due;
+    due = MIN_OF(b->due, due);
   return due;
 }
 

@@ -10,6 +10,7 @@
 #include "driver/schedule/cpu.h"
 #include "driver/symbolic/results.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 
 #include <assert.h>
@@ -136,7 +137,7 @@ static void work_for(struct scheduler *sched, uint64_t work) {
   while (is_under_way(sched->sets) && session_is_needed(sched->tasks)) {
     const uint32_t wanted = symbolic_wanted_cores(sched->sets->engine);
     if (sched->tasks->leader == NULL)
-      sched->reporter->busy = (struct progress_cores){.sets = wanted < cores ? wanted : cores};
+      sched->reporter->busy = (struct progress_cores){.sets = MIN_OF(wanted, cores)};
     session_inform(sched->sets);
     note_cpu(sched);
     sched->timing.path = cpu_path(&sched->cpu);

@@ -4,8 +4,6 @@
 #include "driver/schedule/beside.h"
 #include "driver/schedule/waiting.h"
 
-#include "base/clock.h"
-
 #include <assert.h>
 
 /* The turns of all phases continue one search. Only the methods that the plan chooses are known

@@ -231,7 +231,7 @@ static enum job_sets_state end_session(struct job_sets *sets, enum search_limit 
   const bool keeps_snapshots = end == SYMBOLIC_STOPPED && (limit != SEARCH_NO_LIMIT ||
                                                            sets->session->options.saves_always);
   struct outcome_totals *totals = &sets->costs->totals;
-  totals->states += bits_min(report->stats.stored, UINT64_MAX - totals->states);
+  totals->states += MIN_OF(report->stats.stored, UINT64_MAX - totals->states);
   sets->lacked_time = limit == SEARCH_TIME && report->complaint == NULL;
   session_close(sets);
   if (!keeps_snapshots)

@@ -3,9 +3,6 @@
 #include "driver/symbolic/session.h"
 
 #include "driver/attempt/widen.h"
-#include "driver/observe/queries.h"
-#include "driver/plan/plan.h"
-#include "driver/symbolic/state.h"
 
 #include "base/clock.h"
 #include "base/hash_chain.h"
