@@ -71,9 +71,9 @@ TAG = re.compile(r"^(?:struct|union|enum) (\w+) \{", re.MULTILINE)
 PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/plan/external.c",
                              "driver/attempt/judge.c",
                              "driver/nets/soundness.c", "search/shorten/around.c", "search/shorten/shorten.c"},
-           "driver/job/state.h": {"driver/job", "driver/state.h", "driver/exploration.c", "driver/summary.c",
-                                  "driver/follow.c", "driver/job_file.c", "driver/runner.c"},
-           "driver/state.h": {"driver/driver.c", "driver/passes.c", "driver/readings.c"}}
+           "driver/job/state.h": {"driver/job", "driver/state.h", "driver/exploration.c", "driver/summary.c"},
+           "driver/state.h": {"driver/driver.c", "driver/passes.c", "driver/readings.c", "driver/runner.c",
+                              "driver/job_file.c", "driver/follow.c"}}
 SYSTEM = "base/system"
 # Only this file starts child processes, through SYSTEM.
 STARTER = "base/process.c"

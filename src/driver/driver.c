@@ -1,7 +1,6 @@
 /* driver.c - one verification: load, plan, search, report. Read run() first. See driver.h. */
 #include "driver/driver.h"
 
-#include "driver/follow.h"
 #include "driver/load/headers.h"
 #include "driver/observe/flaws.h"
 #include "driver/observe/queries.h"
@@ -9,9 +8,8 @@
 #include "driver/output/print.h"
 #include "driver/plan/expect.h"
 #include "driver/plan/threads.h"
-#include "driver/runner.h"
-#include "driver/schedule/activity.h"
 #include "driver/schedule/schedule.h"
+#include "driver/schedule/slices.h"
 #include "driver/state.h"
 #include "driver/symbolic/session.h"
 
@@ -347,7 +345,7 @@ static void run(struct driver *d) {
   progress_open(&d->job.reporter.line, is_typed ? NULL : out, client->log != NULL,
                 d->job.stop.began, d->job.stop.deadline);
   if (setjmp(d->out_of_memory) != 0) {
-    schedule_abandon(&d->scheduler);
+    slices_cancel(&d->scheduler, TS_NONE);
     record_out_of_memory(d);
   } else if ((d->pass_options != NULL ? load_again(d) : load(d)) && compare_ranks(d) &&
              runner_run(&d->scheduler)) {
@@ -397,7 +395,6 @@ static void connect_parts(struct driver *d) {
   job->threads = &d->scheduler.cpu.threads;
   d->nets = (struct job_nets){.job = job,
                               .plan = &d->plan,
-                              .variants = &job->variants,
                               .tasks = &job->tasks,
                               .stop = &job->stop,
                               .reporter = &job->reporter,
@@ -408,10 +405,8 @@ static void connect_parts(struct driver *d) {
   d->sets = (struct job_sets){.job = job,
                               .plan = &d->plan,
                               .checkpoint = &d->checkpoint,
-                              .variants = &job->variants,
                               .tasks = &job->tasks,
                               .stop = &job->stop,
-                              .settings = &job->settings,
                               .costs = &job->costs,
                               .reporter = &job->reporter,
                               .audit = &job->audit,

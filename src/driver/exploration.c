@@ -5,7 +5,6 @@
 #include "driver/job/state.h"
 #include "driver/methods/reductions.h"
 
-#include "base/clock.h"
 #include "base/exit_status.h"
 #include "search/forget/forget.h"
 #include "search/forget/strategy.h"
@@ -191,17 +190,11 @@ static enum restart vouch(const struct asking *k, const struct job_request *requ
 
 /* ---- the searches ---- */
 
-static bool is_uninterrupted(void *context, const struct search_stats *stats) {
-  (void)context;
-  (void)stats;
-  return !clock_stop_requested();
-}
-
 /* No audit is due for the client's own system, which is not reduced. */
 static void search_system(struct asking *k) {
   const struct loaded *l = k->x->original;
   const struct ts *ts = restricted_open(k->query->system, k->query->restriction, k->arena);
-  struct search_options search = {.progress = is_uninterrupted};
+  struct search_options search = {.progress = attempt_is_uninterrupted};
   struct search_result r;
   assert(!k->query->is_proof && k->query->order <= EXPLORATION_DFS);
   set_methods(k, ts, &search);

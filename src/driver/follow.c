@@ -1,13 +1,12 @@
-/* follow.c - the ranks other than 0 execute the commands of rank 0. See follow.h.
+/* follow.c - the ranks other than 0 execute the commands of rank 0. See state.h.
  *
- * Rank 0 enforces the time limit. The other ranks have a slightly later deadline, which bounds
- * the work that they do on their own.
+ * They take part in parallel searches and swarms, but keep no results. Rank 0 enforces the time
+ * limit. Their deadline is slightly later, and bounds the work that they do on their own.
  */
-#include "driver/follow.h"
+#include "driver/state.h"
 
 #include "driver/attempt/swarm.h"
 #include "driver/job/sharing.h"
-#include "driver/job/state.h"
 
 #include "base/clock.h"
 #include "base/exit_status.h"

@@ -1,4 +1,4 @@
-/* job_file.c - the job's section of a checkpoint. See job_file.h.
+/* job_file.c - the section of a checkpoint that records the progress of the whole job.
  *
  * It holds the effort spent on each task, the snapshots of the symbolic engine, and the results
  * of the complete searches in the order in which they ended. A task that ended at a limit is
@@ -6,10 +6,9 @@
  * have verified wrongly. A search is identified by its task, stage and number of partitions,
  * from which the plan derives its methods and engine.
  */
-#include "driver/job_file.h"
+#include "driver/state.h"
 
 #include "driver/attempt/continuation.h"
-#include "driver/job/state.h"
 
 #include "base/clock.h"
 #include "base/record.h"

@@ -1,15 +1,13 @@
 /* runner.c - the order in which the tasks get their main searches. If searches cannot run in
  * the pauses of one another, a time limit is divided between them. */
-#include "driver/runner.h"
+#include "driver/state.h"
 
 #include "driver/checkpoint/resume.h"
 #include "driver/job/restart.h"
 #include "driver/job/sharing.h"
-#include "driver/job/state.h"
-#include "driver/job_file.h"
 #include "driver/plan/threads.h"
+#include "driver/schedule/activity.h"
 #include "driver/schedule/cpu.h"
-#include "driver/schedule/plain.h"
 #include "driver/schedule/schedule.h"
 #include "driver/symbolic/session.h"
 

@@ -1,5 +1,5 @@
-/* state.h - what driver.c, passes.c and readings.c share. A check has one driver, or under weak
- * memory one for each pass (buffers.h). */
+/* state.h - what the files that run a check share. A check has one driver, or under weak memory
+ * one for each pass (load/buffers.h). */
 #ifndef CAIRN_DRIVER_STATE_H
 #define CAIRN_DRIVER_STATE_H
 
@@ -63,6 +63,31 @@ void driver_print_messages(struct driver *);
 /* Lets `change` withdraw results of a driver that has searched, and sums them up again. */
 void driver_revise(struct driver *, void (*change)(struct driver *, const struct driver *),
                    const struct driver *other);
+
+/* runner.c */
+
+/* Searches until all tasks are done, or the time limit or an interrupt ends the job. False if
+ * the request was refused. */
+bool runner_run(struct scheduler *);
+
+/* job_file.c */
+
+/* The `put_job` callback of struct checkpoint. The leader is saved after this section. */
+void job_file_put(void *job_sets, struct sink *);
+/* Restores the job from the resumed checkpoint, and returns the task and stage of the saved
+ * search; the task is TS_NONE if there is none. False after a refusal, or if memory ran out. */
+bool job_file_take(struct job *, struct job_sets *, uint32_t *task, enum plan_stage *stage);
+/* True if checkpoints are written, but without the last task. */
+bool job_file_omits_last(const struct job *);
+
+/* follow.c */
+
+#define FOLLOW_DELAY 0.2 /* seconds between the deadline of rank 0 and that of the others */
+
+/* Executes the commands of rank 0 until CLUSTER_DISMISS, or until CLUSTER_PASS, whose pass it
+ * returns. `own` is NULL if the job could not be opened; its blank outcome then holds the
+ * reason. */
+struct buffers_pass follow_run(struct job *, const struct cluster_identity *own);
 
 /* readings.c */
 

@@ -9,7 +9,6 @@
 #include "driver/plan/threads.h"
 
 #include "base/bits.h"
-#include "base/clock.h"
 #include "base/exit_status.h"
 #include "base/guard.h"
 #include "base/sink.h"
@@ -488,6 +487,8 @@ void attempt_close(struct attempt *a, struct variants *variants) {
   search_discard(a->suspended);
   if (a->has_result)
     search_result_free(&a->result);
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    witness_free(a->plan->loaded->budget, a->riders.witness[i]);
   invariant_view_close(a->riders.view);
   system_close(&a->system);
   replay_close(&a->replay);

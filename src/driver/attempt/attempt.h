@@ -12,6 +12,7 @@
 #include "driver/output/rerun.h"
 #include "driver/plan/plan.h"
 
+#include "base/clock.h"
 #include "report/outcome.h"
 #include "report/result/plan.h"
 
@@ -43,6 +44,7 @@ struct attempt {
   /* NULL, or the view of the budget (base/budget.h) through which the search takes its memory.
    * The attempt owns it. */
   struct budget *view;
+  const char *title;        /* for the progress line of an ATTEMPT_ASIDE */
   struct division division; /* under --mpi */
   bool is_repeated;         /* it has run out of memory, and another may get further */
   bool drops_fairness;      /* the search ignores --fairness */
@@ -80,6 +82,13 @@ struct attempt {
  * expansion end. */
 static inline uint64_t attempt_ticks(uint64_t cost) {
   return 256 + (cost >> 16);
+}
+
+/* The progress callback of a search that shows none. */
+static inline bool attempt_is_uninterrupted(void *context, const struct search_stats *stats) {
+  (void)context;
+  (void)stats;
+  return !clock_stop_requested();
 }
 
 /* Opens the transition system and completes the search options. On failure, returns false and

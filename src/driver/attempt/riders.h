@@ -7,10 +7,37 @@
 #ifndef CAIRN_DRIVER_ATTEMPT_RIDERS_H
 #define CAIRN_DRIVER_ATTEMPT_RIDERS_H
 
+#include "driver/load/variants.h"
+
+#include "report/result/plan.h"
 #include "search/search.h"
+#include "ts/paths.h"
 
 struct job_tasks;
-struct sharing_witness;
+
+/* The path to a state in which a rider's invariant is false, or that the symbolic engine has
+ * found an error in. */
+struct sharing_witness {
+  struct variant_key key; /* the variant that was searched */
+  enum plan_stage stage;
+  bool shortens;
+  bool is_of_product;        /* the trail includes the claim's moves, and may be a lasso */
+  struct search_stats stats; /* the search's statistics when it found the path */
+  const char *digits;        /* as in struct outcome */
+  struct search_trail trail; /* never includes the moves of the carrier's claim */
+  struct ts_paths paths;     /* the paths that its events name; they outlive the job */
+  struct ts_event event[];
+};
+
+static inline size_t witness_bytes(const struct search_trail *trail) {
+  return sizeof(struct sharing_witness) + trail->n_events * sizeof *trail->event;
+}
+
+/* Accepts NULL. */
+static inline void witness_free(struct budget *budget, struct sharing_witness *w) {
+  if (w != NULL)
+    budget_free(budget, BUDGET_OTHER, w, witness_bytes(&w->trail));
+}
 
 struct riders {
   uint64_t all;       /* the riders with visible atoms; observer.watched are still tested */

@@ -1,4 +1,4 @@
-/* cluster.h - how rank 0, which runs the job, directs the other ranks (follow.h).
+/* cluster.h - how rank 0, which runs the job, directs the other ranks (follow.c).
  *
  * Outside a search, the other ranks only wait for the next command, so rank 0 may give up at
  * any point and dismiss them. Another rank holds back a failure until the next cluster_agree().

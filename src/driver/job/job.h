@@ -68,14 +68,15 @@ void job_connect(struct job *, struct attempt *);
 /* Opens an attempt without searching, and makes it the active one; NULL on failure, which
  * job_fail() records. */
 struct attempt *job_begin(struct job *, const struct job_request *, const struct variant_key *);
-/* Likewise for a search whose methods the caller sets, and whose result is for no task. The
- * caller drops it. NULL if memory ran out. */
-struct attempt *job_begin_aside(struct job *, struct variant *);
+/* Likewise for a search with these methods, whose result is for no task. The caller drops it.
+ * NULL if memory ran out. */
+struct attempt *job_begin_aside(struct job *, struct variant *, const char *title,
+                                struct search_options);
 
 /* job_aside.c. These search for such an attempt, audit it, and return true for a proof. */
 
-/* The proof is that no state has an error. The progress line shows the title. */
-bool job_prove(struct job *, struct attempt *, const char *title);
+/* The proof is that no state has an error. */
+bool job_prove(struct job *, struct attempt *);
 /* Gives the symbolic engine about this much work. The proof is that the attempt's claims
  * (attempt_show_claims()) hold; those that may fail are replaced by NULL. The result's limit is
  * SEARCH_ABANDONED if the work has run out. */

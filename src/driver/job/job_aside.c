@@ -10,30 +10,12 @@ static bool is_proof(struct job *job, struct attempt *a) {
          outcome_gate(&a->outcome) == SEARCH_VERIFIED;
 }
 
-struct titled {
-  struct job *job;
-  const char *title;
-};
-
-static bool show_progress(void *titled, const struct search_stats *stats) {
-  const struct titled *t = titled;
-  progress_search(&t->job->reporter.line, t->title, stats, &(struct search_limit_options){0});
-  reporter_update_now(&t->job->reporter);
-  return !stop_is_due(&t->job->stop);
-}
-
-bool job_prove(struct job *job, struct attempt *a, const char *title) {
-  struct titled titled = {job, title};
-  a->search.progress = show_progress;
-  a->search.context = &titled;
-  a->search.reduce.is_audited = job_audits(job, a);
+bool job_prove(struct job *job, struct attempt *a) {
   attempt_search(a, true);
-  a->search.context = NULL;
   return is_proof(job, a);
 }
 
-/* Answer 0 is about safety, and answer 1 + i about claim i. A coarse run may have given some.
- */
+/* Answer 0 is about safety, and answer 1 + i about claim i. Some may be a coarse run's. */
 static bool take_answers(struct job *job, struct attempt *a, struct symbolic_report *r) {
   const bool is_complete =
       r->end == SYMBOLIC_ANSWERED && r->answer[0].verdict != SYMBOLIC_FAILS;
@@ -73,7 +55,6 @@ bool job_prove_on_sets(struct job *job, struct attempt *a, struct symbolic_optio
   options.question = question;
   options.is_for_claims = true;
   options.is_audited = !job->plan->o->value[OPTION_NO_AUDIT].given;
-  a->search.reduce.is_audited = job_audits(job, a);
   struct symbolic *s = symbolic_open(l->ts, &options, l->budget);
   if (s == NULL)
     return false;

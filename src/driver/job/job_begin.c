@@ -59,6 +59,8 @@ static bool show_progress(void *context, const struct search_stats *stats) {
   const struct attempt *a = job->tasks.active;
   if (a != NULL && a->role == ATTEMPT_LEADING)
     job->costs.latest = *stats;
+  if (a != NULL && a->role == ATTEMPT_ASIDE)
+    progress_search(&job->reporter.line, a->title, stats, &(struct search_limit_options){0});
   if (a != NULL && (a->role == ATTEMPT_LEADING || a->stage == PLAN_MAIN)) {
     const struct claim *claim = plan_claim(job->plan, a->task);
     progress_search(&job->reporter.line,
@@ -300,9 +302,20 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
                          : job_fail(job, request, job->variants.status, job->variants.why);
 }
 
-struct attempt *job_begin_aside(struct job *job, struct variant *variant) {
+struct attempt *job_begin_aside(struct job *job, struct variant *variant, const char *title,
+                                struct search_options methods) {
   variant->users++;
-  return begin(job, &(struct job_request){.role = ATTEMPT_ASIDE, .is_optional = true}, variant);
+  struct attempt *a =
+      begin(job, &(struct job_request){.role = ATTEMPT_ASIDE, .is_optional = true}, variant);
+  if (a == NULL)
+    return NULL;
+  a->title = title;
+  a->search = methods;
+  a->search.progress = show_progress;
+  a->search.context = job;
+  a->search.limit.seconds = stop_seconds_left(&job->stop);
+  a->search.reduce.is_audited = job_audits(job, a);
+  return a;
 }
 
 const char *job_begin_checkpoints(struct job *job, struct attempt *a) {

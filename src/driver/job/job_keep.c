@@ -144,7 +144,7 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   tasks_keep(&job->tasks, a, is_decisive);
   if (is_decisive && a->outcome.verdict == OUTCOME_VIOLATED &&
       job->plan->o->value[OPTION_FAIL_FAST].given)
-    stop_fail_fast(&job->stop);
+    stop_end_early(&job->stop, SEARCH_FAILED_FAST);
   if (job->tasks.violation != NULL &&
       a->outcome.verdict != OUTCOME_VIOLATED) /* it will not be shown */
     search_result_trim(&a->result);

@@ -7,7 +7,6 @@
 #define CAIRN_DRIVER_JOB_SHARING_H
 
 #include "driver/job/tasks.h"
-#include "driver/job/witness.h"
 
 /* The number of the task that bit i of a carrier's set of riders stands for. */
 static inline uint32_t sharing_task(const struct job_tasks *tasks, uint32_t carrier,

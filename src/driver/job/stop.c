@@ -23,18 +23,14 @@ bool stop_has_kept_waiting(const struct job_stop *stop) {
   return clock_now() - stop->began >= WAIT_SECONDS;
 }
 
-static void end_early(struct job_stop *stop, enum search_limit reason) {
+void stop_end_early(struct job_stop *stop, enum search_limit reason) {
   stop->has_failed_fast = true;
   if (stop->ended_by == SEARCH_NO_LIMIT)
     stop->ended_by = reason;
 }
 
-void stop_fail_fast(struct job_stop *stop) {
-  end_early(stop, SEARCH_FAILED_FAST);
-}
-
 void stop_note_overflow(struct job_stop *stop) {
   stop->has_overflowed = true;
   if (stop->ends_at_overflow)
-    end_early(stop, SEARCH_SMALL_BUFFERS);
+    stop_end_early(stop, SEARCH_SMALL_BUFFERS);
 }

@@ -47,8 +47,8 @@ static inline double stop_seconds_left(const struct job_stop *stop) {
 /* True if the user has waited long enough to be shown results before the report. */
 bool stop_has_kept_waiting(const struct job_stop *);
 
-/* Ends the job because a property is violated. */
-void stop_fail_fast(struct job_stop *);
+/* Ends the job for SEARCH_FAILED_FAST or SEARCH_SMALL_BUFFERS. */
+void stop_end_early(struct job_stop *, enum search_limit reason);
 /* Sets `has_overflowed`, and ends the job if the caller has asked for that. */
 void stop_note_overflow(struct job_stop *);
 

@@ -2,7 +2,6 @@
  */
 #include "driver/job/tasks.h"
 
-#include "driver/job/witness.h"
 #include "driver/observe/queries.h"
 #include "driver/plan/threads.h"
 
@@ -49,8 +48,6 @@ void tasks_drop(struct job_tasks *tasks, struct attempt *a) {
   if (a == NULL)
     return;
   tasks_deactivate(tasks, a);
-  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
-    witness_free(tasks->plan->loaded->budget, a->riders.witness[i]);
   attempt_close(a, tasks->variants);
   budget_free(tasks->plan->loaded->budget, BUDGET_OTHER, a, sizeof *a);
 }

@@ -8,7 +8,6 @@
 #include "driver/load/applicable.h"
 #include "driver/load/claim_names.h"
 #include "driver/load/exempt.h"
-#include "driver/load/loaded.h"
 
 #include "base/bits.h"
 #include "base/clock.h"

@@ -17,13 +17,13 @@
 /* With wide counters, a marking may be too long. */
 struct variant *answers_wide_net(struct job_nets *nets) {
   const struct loaded *l = nets->plan->loaded;
-  struct variant_key key = nets->variants->first.key;
+  struct variant_key key = nets->tasks->variants->first.key;
   const bool may_widen = l->ts->shape->n_faults > 0 && !l->o->value[OPTION_TOKEN_BITS].given;
   for (key.layout_size = 32; may_widen && nets->wide_net == NULL && key.layout_size > 8;
        key.layout_size /= 2)
-    nets->wide_net = variants_take(nets->variants, key, NULL);
+    nets->wide_net = variants_take(nets->tasks->variants, key, NULL);
   if (nets->wide_net == NULL)
-    nets->wide_net = &nets->variants->first;
+    nets->wide_net = &nets->tasks->variants->first;
   return nets->wide_net;
 }
 

@@ -9,7 +9,6 @@ struct job_nets {
   /* Set by the caller: the job, and the parts of it that answers and shortcuts use. */
   struct job *job;
   struct plan *plan;
-  struct variants *variants;
   struct job_tasks *tasks;
   const struct job_stop *stop;
   struct reporter *reporter;

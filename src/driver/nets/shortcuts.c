@@ -217,7 +217,7 @@ static uint32_t count_open(const struct shortcuts *s) {
              : 0;
 }
 
-static bool may_go_on(const struct shortcuts *s, double end) {
+bool shortcuts_go_on(const struct shortcuts *s, double end) {
   return count_open(s) > 0 && !stop_is_due(s->nets->stop) && (end == 0 || clock_now() < end);
 }
 
@@ -303,7 +303,7 @@ static bool walk_to_goals(struct shortcuts *s, uint64_t cost, double end) {
     const uint32_t query = (uint32_t)(s->n_walks % s->queries.n);
     const uint32_t count = goals_count(&s->goals, query);
     idle = count == 0 ? idle + 1 : 0;
-    if (idle > s->queries.n || s->walker == NULL || (count > 0 && !may_go_on(s, end)))
+    if (idle > s->queries.n || s->walker == NULL || (count > 0 && !shortcuts_go_on(s, end)))
       return false;
     if (count > 0) {
       goals_get(&s->goals, query, (uint32_t)(bits_next_random(&s->random) % count), &goal);
@@ -319,9 +319,9 @@ static bool walk_for(struct shortcuts *s, uint64_t cost, double end) {
     return walk_to_goals(s, cost, end);
   walk_to_goals(s, cost / 4, end);
   simplify_all(s->simplifier);
-  for (uint64_t spent = cost / 4; spent < cost && may_go_on(s, end);)
+  for (uint64_t spent = cost / 4; spent < cost && shortcuts_go_on(s, end);)
     spent += temporal_search(s);
-  return may_go_on(s, end);
+  return shortcuts_go_on(s, end);
 }
 
 /* A solution of the state equation often is a run, or leads close to the goal. */
@@ -330,7 +330,7 @@ static void walk_solutions(struct shortcuts *s) {
   for (uint32_t i = 0; i < e->n && s->walker != NULL; i++)
     for (uint32_t k = 0;
          k < COUNTED_WALKS && s->term[i] != NULL && equation_result(e, i) == EQUATION_SOLVED &&
-         may_go_on(s, 0) && goals_count(&s->goals, s->goal[i].query) > 0;
+         shortcuts_go_on(s, 0) && goals_count(&s->goals, s->goal[i].query) > 0;
          k++)
       walk_once(s, &s->goal[i], equation_counts(e, i));
 }
@@ -353,7 +353,7 @@ static void start_solver(struct shortcuts *s, uint64_t cost) {
   const bool is_timed = s->nets->stop->deadline > 0 && !clock_counts_work();
   s->solver_cost = cost;
   s->solver_end = end_of_round(s, cost);
-  s->is_solving = may_go_on(s, 0) && proofs_start(s, cost, is_timed ? s->solver_end : 0);
+  s->is_solving = shortcuts_go_on(s, 0) && proofs_start(s, cost, is_timed ? s->solver_end : 0);
 }
 
 static void walk(struct shortcuts *s, uint64_t cost) {
@@ -373,7 +373,7 @@ static void join_solver(struct shortcuts *s, uint64_t cost) {
   while (clock_counts_work() && count_open(s) > 0 && !clock_stop_requested())
     if (solver_is_done(&s->equation.solver, true))
       break;
-  while (may_go_on(s, s->solver_end) &&
+  while (shortcuts_go_on(s, s->solver_end) &&
          !solver_is_done(&s->equation.solver, !(walks_on && walk_for(s, cost, s->solver_end))))
     answers_collect(s->nets);
   s->is_solving = false;
@@ -430,13 +430,13 @@ static void begin(struct shortcuts *s, uint64_t cost) {
   conclude_proofs(s);
   walk(s, MIN_OF(count_open(s), MAX_SHARES) * cost);
   const bool has_ended =
-      !shortcuts_have_verdict(s) || !may_go_on(s, 0) || soundness_by_rules(s, FEW_STATES);
+      !shortcuts_have_verdict(s) || !shortcuts_go_on(s, 0) || soundness_by_rules(s, FEW_STATES);
   const uint32_t shares = MIN_OF(count_open(s), MAX_SHARES);
   cost *= shortcuts_have_verdict(s) ? 3 : (shares + 1) / 2 * 10;
   start_solver(s, SOLVER_FACTOR * cost);
   walk(s, cost);
   join_solver(s, FIRST_WALKS);
-  if (!has_ended && may_go_on(s, 0))
+  if (!has_ended && shortcuts_go_on(s, 0))
     soundness_by_rules(s, 0);
 }
 
@@ -479,10 +479,6 @@ void shortcuts_open(struct job_nets *nets, uint32_t task, enum shortcuts_subject
   s->random = v[OPTION_SEED].number;
   arena_at_close(arena, close_solver, s);
   guarded(s, begin, scale_first_states(nets->plan->o) < 100 ? FIRST_WALKS / 50 : FIRST_WALKS);
-}
-
-bool shortcuts_have_work(const struct shortcuts *s) {
-  return may_go_on(s, 0);
 }
 
 void shortcuts_work(struct shortcuts *s, enum shortcuts_step step, uint64_t cost) {

@@ -16,7 +16,6 @@ static const char technique[] = "reduction-rules";
 struct reduced {
   struct shortcuts *shortcuts;
   struct job_nets *nets;
-  uint32_t task;
   struct arena *arena;
   const struct workflow *workflow;
   const struct net_model *model;
@@ -37,16 +36,17 @@ static bool search(struct reduced *r, uint64_t max_states) {
     budget_free(l->budget, BUDGET_OTHER, pump.event, pump_bytes(&pump));
     return false;
   }
-  struct attempt *a = r->attempt = job_begin_aside(r->nets->job, &r->variant);
+  const struct search_options methods = {.engine = &engine_terminal,
+                                         .order.kind = frontier_by_name("bfs"),
+                                         .store.kind = store_by_name("full"),
+                                         .limit.states = max_states,
+                                         .parents = true};
+  struct attempt *a = r->attempt =
+      job_begin_aside(r->nets->job, &r->variant, "the reduced net", methods);
   if (a == NULL)
     return false;
-  a->search = (struct search_options){.engine = &engine_terminal,
-                                      .order.kind = frontier_by_name("bfs"),
-                                      .store.kind = store_by_name("full"),
-                                      .limit.states = max_states,
-                                      .parents = true};
   flaws_attach(&a->observers.flaws, l, &a->search);
-  r->is_sound = job_prove(r->nets->job, a, "the reduced net");
+  r->is_sound = job_prove(r->nets->job, a);
   return a->result.limit == SEARCH_NO_LIMIT && a->result.internal_error == NULL;
 }
 
@@ -75,7 +75,7 @@ static void conclude_by_dead(const struct reduced *r) {
   const struct terminal_unseen dead = find_dead(r);
   if (!audits_rules(r->shortcuts, r->workflow, r->model, &dead))
     return;
-  struct attempt *a = answers_begin(r->nets, r->task, technique);
+  struct attempt *a = answers_begin(r->nets, r->shortcuts->task, technique);
   if (a == NULL)
     return;
   a->result.stats.stored = r->attempt->result.stats.stored;
@@ -105,7 +105,7 @@ static void conclude_by_run(const struct reduced *r) {
   uint32_t *run = ARENA_ARRAY(r->arena, n, uint32_t), length = 0;
   for (uint32_t i = 0; i < trail->n_events; i++)
     length += workflow_expand(r->workflow, transition[trail->event[i].action], run + length);
-  struct attempt *a = answers_begin(r->nets, r->task, technique);
+  struct attempt *a = answers_begin(r->nets, r->shortcuts->task, technique);
   if (a != NULL &&
       answers_refute(r->nets, a, r->attempt->result.error, (struct net_run){run, length}))
     job_keep(r->nets->job, a, true);
@@ -123,7 +123,7 @@ bool soundness_by_rules(struct shortcuts *s, uint64_t max_states) {
   struct reduced *r = ARENA_NEW(arena, struct reduced);
   *r = (struct reduced){.shortcuts = s,
                         .nets = s->nets,
-                        .task = s->task,
+
                         .arena = arena,
                         .workflow = workflow_reduce(whole->net, arena)};
   const struct net_options options = {.n_properties = 1, .property = whole->property};

@@ -12,7 +12,6 @@
 #include "base/ascii.h"
 #include "base/staged.h"
 #include "base/system/system.h"
-#include "report/trail/trailfile.h"
 
 #include <limits.h>
 #include <string.h>

@@ -38,12 +38,6 @@ bool beside_suits(const struct scheduler *sched, uint32_t number, enum job_accou
 
 /* ---- the search's own thread ---- */
 
-static bool goes_on(void *unused, const struct search_stats *stats) {
-  (void)unused;
-  (void)stats;
-  return !clock_stop_requested();
-}
-
 static void search(struct beside *b) {
   const double began = clock_thread_cpu();
   const atomic_bool *const outer = clock_stop_by(&b->must_stop);
@@ -68,7 +62,7 @@ static void hand_over(struct job_tasks *tasks, struct beside *b) {
   assert(a->search.parallel.partitions == 0 && !a->search.trails.of_errors);
   tasks_deactivate(tasks, a);
   b->search.sched = NULL;
-  a->search.progress = goes_on;
+  a->search.progress = attempt_is_uninterrupted;
   a->search.found = NULL;
   a->search.stop_compiler = NULL;
   a->search.context = NULL;

@@ -4,7 +4,6 @@
 
 #include "driver/symbolic/session.h"
 
-#include "base/bits.h"
 #include "base/clock.h"
 #include "ts/memory.h"
 

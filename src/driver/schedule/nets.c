@@ -24,7 +24,7 @@ static uint32_t shares(const struct activity_slice *slice) {
   const struct option_value *allowed = &plan->o->value[OPTION_SHORTCUTS];
   const struct shortcuts *s = shortcuts_of(slice);
   if (slice->phase != ACTIVITY_OPENING)
-    return s != NULL && shortcuts_have_work(s) ? activity_all_shares(slice->tasks) : 0;
+    return s != NULL && shortcuts_go_on(s, 0) ? activity_all_shares(slice->tasks) : 0;
   if (!(net_plan_shortcuts(plan, &plan->task[slice->task]) & (unsigned)slice->argument))
     return 0;
   if (slice->argument == SHORTCUTS_OF_FORMULAS)

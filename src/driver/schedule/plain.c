@@ -4,8 +4,6 @@
  * is cut short, it continues in the rounds, to find the shallow errors that partial order
  * reduction reaches late.
  */
-#include "driver/schedule/plain.h"
-
 #include "driver/job/sharing.h"
 #include "driver/schedule/activity.h"
 #include "driver/schedule/bounded.h"

@@ -50,10 +50,6 @@ void schedule_close(struct scheduler *sched) {
   rounds_hold(sched, (struct round){.phase = ACTIVITY_CLOSING, .cost = sched->costs->cost});
 }
 
-void schedule_abandon(struct scheduler *sched) {
-  slices_cancel(sched, TS_NONE);
-}
-
 /* ---- one pause ---- */
 
 struct leader {

@@ -14,7 +14,5 @@ void schedule_lead(struct scheduler *, uint32_t task, double seconds);
 void schedule_finish(struct scheduler *);
 /* Serves those that need the verdict. */
 void schedule_close(struct scheduler *);
-/* Cancels the slices that are left if an arena has run out of memory in schedule_lead(). */
-void schedule_abandon(struct scheduler *);
 
 #endif

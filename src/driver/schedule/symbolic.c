@@ -8,7 +8,7 @@
 #include "driver/plan/scale.h"
 #include "driver/schedule/activity.h"
 #include "driver/schedule/cpu.h"
-#include "driver/symbolic/results.h"
+#include "driver/symbolic/session.h"
 
 #include "base/bits.h"
 #include "base/clock.h"

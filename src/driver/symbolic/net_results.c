@@ -1,10 +1,10 @@
-/* net_results.c - see net_results.h. */
-#include "driver/symbolic/net_results.h"
+/* net_results.c - turns the symbolic engine's answers about a net into those to its queries,
+ * and into the counterexamples for its flaws. */
+#include "driver/symbolic/session.h"
 
 #include "driver/nets/answers.h"
 #include "driver/observe/flaws.h"
 #include "driver/observe/queries.h"
-#include "driver/symbolic/session.h"
 
 #include "net/fire.h"
 

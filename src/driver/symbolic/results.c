@@ -1,16 +1,15 @@
-/* results.c - takes the answers of the symbolic engine, and ends its session. See results.h.
+/* results.c - takes the answers of the symbolic engine, and ends its session. See session.h.
  *
- * A violation becomes a witness (job/witness.h), which a small explicit search completes and
+ * A violation becomes a witness (attempt/riders.h), which a small explicit search completes and
  * replays. A proof becomes a finding (finding.h). A function that takes proofs returns false
  * if one has failed its audit, after which the engine must begin again.
  */
-#include "driver/symbolic/results.h"
+#include "driver/symbolic/session.h"
 
 #include "driver/attempt/widen.h"
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
 #include "driver/symbolic/finding.h"
-#include "driver/symbolic/net_results.h"
 
 #include "base/bits.h"
 
@@ -93,7 +92,7 @@ static bool take_coarse_proof(struct job_sets *sets, struct symbolic_report *pro
   if (proof->complaint != NULL)
     job_distrust_abstraction(sets->job, proof->complaint);
   const struct finding f = {proof, &result, copy_digits(sets->plan, proof)};
-  bool is_trusted = !sets->settings->distrusts_abstraction;
+  bool is_trusted = !sets->tasks->settings->distrusts_abstraction;
   for (uint32_t i = 0; i < s->options.n_questions && is_trusted; i++)
     if (serves(sets, proof, i))
       is_trusted = answer[i].proof == proof

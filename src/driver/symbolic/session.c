@@ -284,15 +284,15 @@ static bool may_abstract(const struct plan *plan) {
 
 /* The variant has the reductions that all its tasks allow without admitting more runs. */
 static struct variant_key key_of(const struct job_sets *sets) {
-  const struct variant_key first = sets->variants->first.key;
+  const struct variant_key first = sets->tasks->variants->first.key;
   struct variant_key key = {.reductions = SETS_REDUCTIONS,
-                            .layout_size = sets->settings->layout_size};
+                            .layout_size = sets->tasks->settings->layout_size};
   for (uint32_t i = 0; i < sets->plan->n_tasks; i++)
     if (session_may_answer(sets->tasks, i))
       key.reductions &= job_variant_key(sets->job, i, PLAN_PROBE).reductions;
   if (may_abstract(sets->plan) && sets->plan->loaded->model->runs_anywhere &&
       !sets->saved.needs_removals)
-    key.reductions |= REDUCE_STAY & ~sets->settings->distrusted;
+    key.reductions |= REDUCE_STAY & ~sets->tasks->settings->distrusted;
   if (session_has_snapshots(sets) && (sets->saved.reductions & ~key.reductions) == 0)
     key.reductions = sets->saved.reductions; /* although the remaining tasks may allow more */
   if (sets->saved.layout_size > key.layout_size)
@@ -383,7 +383,7 @@ static bool open_engine(struct job_sets *sets) {
   const struct plan *plan = sets->plan;
   const bool is_tentative = !options_are_symbolic(plan->o);
   struct session *s = ARENA_NEW(plan->loaded->arena, struct session);
-  struct variant *v = variants_take(sets->variants, key_of(sets), NULL);
+  struct variant *v = variants_take(sets->tasks->variants, key_of(sets), NULL);
   if (v == NULL)
     return false;
   s->variant = v;
@@ -399,7 +399,7 @@ static bool open_engine(struct job_sets *sets) {
   s->options.is_tentative = is_tentative;
   /* An abstraction may hide a vacuous pass. */
   s->options.abstracts = may_abstract(plan) && !plan->o->value[OPTION_FAIL_VACUOUS].given &&
-                         !sets->settings->distrusts_abstraction;
+                         !sets->tasks->settings->distrusts_abstraction;
   s->options.fairness = plan->search.fairness;
   s->options.is_audited = !plan->o->value[OPTION_NO_AUDIT].given;
   s->options.profile =
@@ -409,7 +409,7 @@ static bool open_engine(struct job_sets *sets) {
   sets->engine =
       l->ts->stepper->obstacle == NULL ? symbolic_open(l->ts, &s->options, l->budget) : NULL;
   if (sets->engine == NULL) {
-    variants_release(sets->variants, v);
+    variants_release(sets->tasks->variants, v);
     return false;
   }
   if (!is_tentative || s->options.is_crowded)
@@ -440,7 +440,7 @@ void session_close(struct job_sets *sets) {
   symbolic_close(sets->engine);
   if (sets->session->has_result)
     search_result_free(&sets->session->result);
-  variants_release(sets->variants, sets->session->variant);
+  variants_release(sets->tasks->variants, sets->session->variant);
   sets->engine = sets->reporter->engine = NULL;
   sets->session = NULL;
   budget_trim();

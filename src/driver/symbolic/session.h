@@ -29,4 +29,17 @@ void session_checkpoint(struct job_sets *);
 /* Waits until the engine pauses, shows its progress, and stops it when the job must stop. */
 void session_wait(struct job_sets *);
 
+/* results.c */
+
+/* Completes the tasks that the paused engine has answered, and closes the session if it has
+ * ended. Under --engine symbolic, a limit then makes its other tasks inconclusive. Returns the
+ * engine's next state, which is SETS_UNTRIED if a new session should follow. */
+enum job_sets_state results_take(struct job_sets *);
+
+/* net_results.c */
+
+/* Takes the engine's new answers about a net. The set of all markings must have passed its
+ * audit. */
+void net_results_take(struct job_sets *);
+
 #endif

@@ -67,10 +67,8 @@ struct job_sets {
   struct job *job;
   const struct plan *plan;
   struct checkpoint *checkpoint;
-  struct variants *variants;
   struct job_tasks *tasks;
   struct job_stop *stop;
-  const struct job_settings *settings;
   struct job_costs *costs;
   struct reporter *reporter;
   struct audit_summary *audit;

@@ -110,8 +110,8 @@ static bool may_search(const struct tests *t) {
 
 static void unload(struct tests *t) {
   if (t->variant != NULL)
-    variants_retire(t->sets->variants, t->variant);
-  variants_release(t->sets->variants, t->variant);
+    variants_retire(t->sets->tasks->variants, t->variant);
+  variants_release(t->sets->tasks->variants, t->variant);
   t->variant = NULL;
 }
 
@@ -119,12 +119,12 @@ static void unload(struct tests *t) {
 static bool load(struct tests *t, unsigned reductions, bool wants_control) {
   const struct job_sets *sets = t->sets;
   const struct variant_key key = {
-      .reductions = reductions & ~sets->settings->distrusted,
+      .reductions = reductions & ~sets->tasks->settings->distrusted,
       .control = wants_control,
-      .layout_size = MAX_OF(sets->saved.layout_size, sets->settings->layout_size),
+      .layout_size = MAX_OF(sets->saved.layout_size, sets->tasks->settings->layout_size),
       .conditions = 1};
   unload(t);
-  t->variant = variants_take(sets->variants, key, NULL);
+  t->variant = variants_take(sets->tasks->variants, key, NULL);
   t->out->lacks_memory |= t->variant == NULL && !stop_is_due(sets->stop);
   return t->variant != NULL;
 }
@@ -137,9 +137,7 @@ static struct attempt *begin(struct tests *t, struct search_options methods) {
   for (uint32_t i = 0; i < t->n; i++)
     if (!t->is_met[i])
       open[n++] = &model_of(t)->shape->claim[i];
-  struct attempt *a = job_begin_aside(t->sets->job, t->variant);
-  if (a != NULL)
-    a->search = methods;
+  struct attempt *a = job_begin_aside(t->sets->job, t->variant, "vacuity", methods);
   if (a != NULL && attempt_show_claims(a, open, n))
     return a;
   tasks_drop(t->sets->tasks, a);
@@ -157,19 +155,17 @@ static void end(struct tests *t, struct attempt *a) {
 static bool search(struct tests *t, struct search_options methods) {
   const struct search_summary summary = {(t->n + (size_t)7) & ~(size_t)7, begin_block, mark,
                                          merge_block};
+  methods.store = (struct search_store_options){.kind = store_kinds[0], .migrates = true};
+  methods.as_found = true;
+  methods.visit = visit;
+  methods.visitor = t;
+  methods.summary = &summary;
   struct attempt *a = has_open(t) && may_search(t) ? begin(t, methods) : NULL;
   if (a == NULL)
     return !has_open(t);
-  struct search_options *options = &a->search;
-  options->store = (struct search_store_options){.kind = store_kinds[0], .migrates = true};
-  options->limit.seconds = stop_seconds_left(t->sets->stop);
-  options->as_found = true;
-  options->visit = visit;
-  options->visitor = t;
-  options->summary = &summary;
   attempt_allow(a, t->cost_left, COST_WORK);
-  options->pause.ticks = attempt_ticks(t->cost_left);
-  const bool is_proof = job_prove(t->sets->job, a, "vacuity");
+  a->search.pause.ticks = attempt_ticks(t->cost_left);
+  const bool is_proof = job_prove(t->sets->job, a);
   const uint64_t cost = search_cost(a->system.ts->shape, &a->result.stats, a->result.work);
   t->cost_left -= MIN_OF(cost, t->cost_left);
   end(t, a);
@@ -201,7 +197,7 @@ static bool search_reduced(struct tests *t) {
     r.of_model = plan->loaded->reductions;
     r.kind = plan->loaded->wants_control ? reductions_automatic() : NULL;
   }
-  r.kind = t->sets->settings->distrusted & REDUCE_POR ? NULL : r.kind;
+  r.kind = t->sets->tasks->settings->distrusted & REDUCE_POR ? NULL : r.kind;
   if (!may_search(t) || !load(t, r.of_model, r.kind != NULL))
     return false;
   if (r.kind != NULL && model_of(t)->shape->control != NULL)
