@@ -284,3 +284,16 @@ const char *source_squeeze(struct arena *arena, struct span span, uint32_t width
   out[n] = '\0';
   return out;
 }
+
+const char *source_bare(struct arena *arena, const char *text) {
+  size_t end = 0;
+  for (int depth = text[0] == '(' ? 1 : 0; depth > 0 && text[++end] != '\0';) {
+    if (text[end] == '(')
+      depth++;
+    else if (text[end] == ')')
+      depth--;
+  }
+  return end > 0 && text[end] == ')' && text[end + 1] == '\0'
+             ? arena_text(arena, text + 1, end - 1)
+             : text;
+}

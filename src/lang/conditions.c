@@ -114,23 +114,10 @@ static struct walk walk_formula(struct arena *arena, const struct ltl_node *form
   return w;
 }
 
-/* The text without parentheses around the whole. */
-static const char *text_of(struct arena *arena, const struct ltl_node *f) {
-  const char *text = f->text != NULL ? f->text : source_squeeze(arena, f->span, TEXT_WIDTH);
-  size_t end = 0;
-  for (int depth = text[0] == '(' ? 1 : 0; depth > 0 && text[++end] != '\0';) {
-    if (text[end] == '(')
-      depth++;
-    else if (text[end] == ')')
-      depth--;
-  }
-  return end > 0 && text[end] == ')' && text[end + 1] == '\0'
-             ? arena_text(arena, text + 1, end - 1)
-             : text;
-}
-
 static const char *finding_of(struct arena *arena, const struct condition *c) {
-  const char *text = text_of(arena, c->node);
+  const char *text = source_bare(arena, c->node->text != NULL
+                                            ? c->node->text
+                                            : source_squeeze(arena, c->node->span, TEXT_WIDTH));
   if (c->is_premise)
     return arena_printf(arena,
                         c->value ? "the premise '%s' is never true"

@@ -4,6 +4,8 @@
 #include "ts/product/claim_steps.h"
 #include "ts/product/product.h"
 
+#include "base/source.h"
+
 #include <string.h>
 
 enum { MAX_SHOWN = 4 }; /* premises, without --details */
@@ -16,12 +18,13 @@ static const char *cube_text(const struct ts_atom *atom, struct claim_cube cube,
   for (uint32_t i = 0; i < 64; i++) {
     if ((atoms >> i & 1) == 0)
       continue;
+    const char *own = source_bare(arena, atom[i].text);
     const bool is_negated = (cube.negative >> i & 1) != 0;
     const bool is_grouped = (is_negated || !is_alone || atoms != UINT64_C(1) << i) &&
-                            strpbrk(atom[i].text, " !&|<=>?") != NULL;
+                            strpbrk(own, " !&|<=>?") != NULL;
     text = arena_printf(arena, "%s%s%s%s%s%s", text == NULL ? "" : text,
                         text == NULL ? "" : " && ", is_negated ? "!" : "",
-                        is_grouped ? "(" : "", atom[i].text, is_grouped ? ")" : "");
+                        is_grouped ? "(" : "", own, is_grouped ? ")" : "");
   }
   return text == NULL ? "true" : text;
 }

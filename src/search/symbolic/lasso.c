@@ -205,7 +205,7 @@ static struct demand next_demand(const struct walk *w) {
 static bool try_responses(struct walk *w, dd *within, dd *goal) {
   for (uint32_t i = 0; !premises_are_met(&w->premises); i = (i + 1) % w->pairs->claim->n_pairs)
     if (bits_test(w->premises.triggered, i) && !bits_test(w->premises.met, i)) {
-      pairs_responding(w->pairs, goal, within, i);
+      pairs_select(w->pairs, goal, within, pairs_premise(w->pairs, i, CLAIM_RESPONSE));
       if (!try_walk(w, goal, within))
         return false;
     }

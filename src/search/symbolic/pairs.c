@@ -33,10 +33,9 @@ void pairs_add_disabled(struct pair_sets *p, dd *set, const dd *within, uint32_t
     set[q] = graph_union(p->graph, set[q], graph_minus(p->graph, within[q], p->enabled[mover]));
 }
 
-void pairs_responding(struct pair_sets *p, dd *result, const dd *within, uint32_t premise) {
+void pairs_select(struct pair_sets *p, dd *result, const dd *within, dd states) {
   for (uint32_t q = 0; q < p->n; q++)
-    result[q] =
-        graph_intersection(p->graph, within[q], pairs_premise(p, premise, CLAIM_RESPONSE));
+    result[q] = graph_intersection(p->graph, within[q], states);
 }
 
 /* ---- steps ---- */

@@ -47,8 +47,8 @@ void pairs_subtract(struct pair_sets *, dd *set, const dd *removed);
 static inline dd pairs_premise(const struct pair_sets *p, uint32_t premise, uint32_t edge) {
   return p->premise[2 * premise + edge];
 }
-/* Sets `result` to the pairs of `within` in which the response of a premise holds. */
-void pairs_responding(struct pair_sets *, dd *result, const dd *within, uint32_t premise);
+/* Sets `result` to the pairs of `within` that have one of these states. */
+void pairs_select(struct pair_sets *, dd *result, const dd *within, dd states);
 /* Adds the pairs of `within` in which the component cannot move. */
 void pairs_add_disabled(struct pair_sets *, dd *set, const dd *within, uint32_t mover);
 
