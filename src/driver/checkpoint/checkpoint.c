@@ -6,9 +6,9 @@
  */
 #include "driver/checkpoint/checkpoint.h"
 
-#include "driver/buffers.h"
 #include "driver/checkpoint/unsound.h"
 #include "driver/cluster/cluster.h"
+#include "driver/load/buffers.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
@@ -24,7 +24,6 @@
 #include <assert.h>
 #include <errno.h>
 #include <limits.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -6,6 +6,7 @@
 
 #include "base/clock.h"
 #include "base/exit_status.h"
+#include "base/switches.h"
 #include "base/system/system.h"
 #include "report/format/number.h"
 #include "search/rules_traits.h"
@@ -57,7 +58,7 @@ static bool show_progress(void *context, const struct search_stats *stats) {
   struct job *job = context;
   const struct attempt *a = job->tasks.active;
   if (a != NULL && a->role == ATTEMPT_LEADING)
-    job->reporter.shown = *stats;
+    job->costs.latest = *stats;
   if (a != NULL && (a->role == ATTEMPT_LEADING || a->stage == PLAN_MAIN)) {
     const struct claim *claim = plan_claim(job->plan, a->task);
     progress_search(&job->reporter.line,
@@ -114,7 +115,7 @@ static void choose_reductions(const struct job_task *task, struct attempt *a) {
 /* Files in a folder that is itself in memory would count against the budget, so the search
  * keeps their contents instead. */
 static struct disk disk_of(const struct plan *plan) {
-  enum { DISK_BUDGETS = 10 }; /* that the store `sorted` may take without --disk */
+  enum { DISK_BUDGETS = 10 }; /* the default of --disk, in memory budgets */
   const struct options *o = plan->o;
   const struct option_value *size = &o->value[OPTION_DISK],
                             *named = &o->value[OPTION_DISK_FOLDER];
@@ -134,7 +135,7 @@ static void note_sorted(void *context, const struct search_options *search, uint
   const struct options *o = job->plan->o;
   struct disk disk = search->disk;
   const bool has_files = disk_probe(&disk);
-  job->tasks.has_freed_memory = has_files;
+  job->costs.has_freed_memory = has_files;
   if (o->value[OPTION_QUIET].given)
     return;
   progress_end(&job->reporter.line);
@@ -190,7 +191,7 @@ bool job_allows_lossy(const struct job *job, const struct job_request *request) 
 uint64_t job_patience(const struct job *job, const struct job_request *request) {
   const struct job_task *task = &job->tasks.at[request->task];
   const bool may_give_up = request->partitions > 0 && job->plan->threads.is_automatic &&
-                           request->role == ATTEMPT_LEADING && !task->needs_all_ranks;
+                           request->role == ATTEMPT_LEADING && !task->effort.needs_all_ranks;
   return may_give_up ? task->effort.patience : 0;
 }
 
@@ -207,7 +208,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->store.skips_tree = job->settings.skips_tree;
   search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
   search->seed = plan->o->value[OPTION_SEED].number;
-  search->store.scale = scale_factor();
+  search->store.scale = switches()->scale;
   search->profile = profile_of(plan, request, a);
   if (!loaded_runs_c(a->variant->loaded) && a->variant->loaded->ts->stateful == NULL)
     search->profiled = a->variant->loaded->ts;
@@ -249,14 +250,11 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->reduce.is_audited = job_audits(job, a);
 }
 
-struct attempt *job_begin(struct job *job, const struct job_request *request,
-                          const struct variant_key *key) {
-  assert(request->task < job->plan->n_tasks);
-  assert(!request->is_short || request->stage == PLAN_PROBE);
-  struct variant *variant =
-      variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
-  if (variant == NULL)
-    return job_fail(job, request, job->variants.status, job->variants.why);
+/* The attempt takes over one use of the variant. */
+static struct attempt *begin(struct job *job, const struct job_request *request,
+                             struct variant *variant) {
+  static const struct plan_task no_task = {.claim = TS_NONE};
+  const bool is_aside = request->role == ATTEMPT_ASIDE;
   struct attempt *a = budget_alloc(variant->loaded->budget, BUDGET_OTHER, sizeof *a);
   const char *refusal = NULL;
   if (a == NULL) {
@@ -264,7 +262,7 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
     return job_fail(job, request, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
   }
   *a = (struct attempt){.plan = job->plan,
-                        .task = &job->plan->task[request->task],
+                        .task = is_aside ? &no_task : &job->plan->task[request->task],
                         .stage = request->stage,
                         .role = request->role,
                         .variant = variant,
@@ -273,7 +271,8 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
                         .numbered = {.rerun = job->rerun, .is_wanted = job->writes_trail}};
   a->replay =
       (struct replay){.variants = &job->variants, .searched = variant, .claim = a->task->claim};
-  choose_methods(job, request, a);
+  if (!is_aside)
+    choose_methods(job, request, a);
   if (attempt_open(a, &refusal)) {
     tasks_activate(&job->tasks, a);
     return a;
@@ -289,6 +288,21 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
              refusal == NULL ? LOADED_NO_MEMORY : refusal);
   tasks_drop(&job->tasks, a);
   return NULL;
+}
+
+struct attempt *job_begin(struct job *job, const struct job_request *request,
+                          const struct variant_key *key) {
+  assert(request->task < job->plan->n_tasks);
+  assert(!request->is_short || request->stage == PLAN_PROBE);
+  struct variant *variant =
+      variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
+  return variant != NULL ? begin(job, request, variant)
+                         : job_fail(job, request, job->variants.status, job->variants.why);
+}
+
+struct attempt *job_begin_aside(struct job *job, struct variant *variant) {
+  variant->users++;
+  return begin(job, &(struct job_request){.role = ATTEMPT_ASIDE, .is_optional = true}, variant);
 }
 
 const char *job_begin_checkpoints(struct job *job, struct attempt *a) {

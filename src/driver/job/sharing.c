@@ -21,15 +21,7 @@
 #include "ts/product/shape.h"
 #include "ts/symmetry.h"
 
-#include <assert.h>
-
 /* ---- who rides ---- */
-
-static const struct claim *claim_of(const struct plan *plan, uint32_t task,
-                                    const struct loaded *l) {
-  const uint32_t claim = plan->task[task].claim;
-  return claim == TS_NONE ? NULL : &l->ts->shape->claim[claim];
-}
 
 /* Sharing is one of the automatic reductions. A witness needs the search's paths, and a small
  * search in one of its pauses. */
@@ -43,9 +35,8 @@ static bool is_allowed(const struct plan *p) {
 }
 
 static bool is_candidate(const struct plan *plan, uint32_t task) {
-  const struct loaded *l = plan->loaded;
-  const struct claim *claim = claim_of(plan, task, l);
-  return claim != NULL && invariant_is(l->ts->shape, claim);
+  const struct claim *claim = plan_claim(plan, &plan->task[task]);
+  return claim != NULL && invariant_is(plan->loaded->ts->shape, claim);
 }
 
 /* A formula can be the carrier if its product has all states of the system. Then no claim may
@@ -55,7 +46,7 @@ static bool is_candidate(const struct plan *plan, uint32_t task) {
 uint64_t sharing_choose(const struct job_tasks *tasks, uint32_t carrier,
                         enum plan_stage stage) {
   const struct plan *plan = tasks->plan;
-  const struct claim *own = claim_of(plan, carrier, plan->loaded);
+  const struct claim *own = plan_claim(plan, &plan->task[carrier]);
   uint64_t riders = 0;
   if (!is_allowed(plan) || tasks->at[carrier].effort.is_alone ||
       (stage == PLAN_FIRST && plan->loaded->wants_control) ||
@@ -65,7 +56,7 @@ uint64_t sharing_choose(const struct job_tasks *tasks, uint32_t carrier,
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED && i + 1 < plan->n_tasks; i++) {
     const uint32_t task = sharing_task(tasks, carrier, i);
     if (is_candidate(plan, task) &&
-        (own == NULL || !claim_of(plan, task, plan->loaded)->has_cycles) &&
+        (own == NULL || !plan_claim(plan, &plan->task[task])->has_cycles) &&
         (stage != PLAN_FIRST || tasks->at[task].effort.first == 0))
       riders |= UINT64_C(1) << i;
   }
@@ -83,11 +74,11 @@ uint64_t sharing_remaining(const struct job_tasks *tasks, uint32_t carrier, uint
 
 static void set_alone(struct job_tasks *tasks, uint32_t carrier, uint64_t riders) {
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
-    tasks->at[sharing_task(tasks, carrier, i)].effort.is_alone |= riders >> i & 1;
+    tasks_effort(tasks, sharing_task(tasks, carrier, i))->is_alone |= riders >> i & 1;
 }
 
 void sharing_dissolve(struct job_tasks *tasks, uint32_t carrier, uint64_t riders) {
-  tasks->at[carrier].effort.is_alone = true;
+  tasks_effort(tasks, carrier)->is_alone = true;
   set_alone(tasks, carrier, riders);
 }
 
@@ -127,17 +118,9 @@ static struct sharing_witness *new_witness(struct budget *budget,
   return w;
 }
 
-/* Accepts NULL. */
-static void give_witness(struct job_tasks *tasks, uint32_t task, struct sharing_witness *w) {
-  assert(tasks->at[task].witness == NULL);
-  tasks->at[task].witness = w;
-  if (w != NULL)
-    tasks->n_witnesses++;
-}
-
 struct sharing_witness *sharing_add_witness(struct job_tasks *tasks, uint32_t task,
                                             const struct search_trail *trail) {
-  give_witness(tasks, task, new_witness(tasks->plan->loaded->budget, trail));
+  tasks_set_witness(tasks, task, new_witness(tasks->plan->loaded->budget, trail));
   return tasks->at[task].witness;
 }
 
@@ -164,10 +147,10 @@ void sharing_collect(struct job_tasks *tasks, struct attempt *a) {
   struct riders *r = &a->riders;
   for (; r->refuted != 0; r->refuted &= r->refuted - 1) {
     const uint32_t i = (uint32_t)__builtin_ctzll(r->refuted);
-    const uint32_t task = sharing_task(tasks, (uint32_t)(a->task - a->plan->task), i);
-    tasks->at[task].effort.is_alone = true;
+    const uint32_t task = sharing_task(tasks, attempt_task(a), i);
+    tasks_effort(tasks, task)->is_alone = true;
     if (!tasks->at[task].is_done && tasks->at[task].witness == NULL)
-      give_witness(tasks, task, r->witness[i]);
+      tasks_set_witness(tasks, task, r->witness[i]);
     else
       witness_free(tasks->plan->loaded->budget, r->witness[i]);
     r->witness[i] = NULL;
@@ -206,18 +189,16 @@ static uint64_t find_exchanged(const struct attempt *a, struct riders *r) {
   return bits_count(r->exchanged) == n ? 0 : r->exchanged;
 }
 
-/* Under partial order reduction, the attempt searches a view of the system in which the atoms
- * of `all` riders are visible. */
 bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
                     uint64_t watched) {
   const struct loaded *l = a->variant->loaded;
-  const uint32_t carrier = (uint32_t)(a->task - tasks->plan->task);
-  const struct claim *visible[SEARCH_MAX_OBSERVED];
+  const uint32_t carrier = attempt_task(a);
   struct riders *r = &a->riders;
   uint32_t n = 0;
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     if ((all >> i & 1) && is_candidate(tasks->plan, sharing_task(tasks, carrier, i))) {
-      visible[n++] = r->claim[i] = claim_of(tasks->plan, sharing_task(tasks, carrier, i), l);
+      r->listed[n++] = r->claim[i] =
+          &l->ts->shape->claim[tasks->plan->task[sharing_task(tasks, carrier, i)].claim];
       r->all |= UINT64_C(1) << i;
     }
   if (n == 0)
@@ -232,9 +213,5 @@ bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
                                          .report = note_refuted,
                                          .context = a};
   a->search.observer = &r->observer;
-  if (a->search.reduce.kind == NULL || a->system.ts->shape->control == NULL)
-    return true;
-  r->view = invariant_view_atoms(a->system.ts, l->ts->shape, visible, n, l->budget);
-  a->system.ts = r->view != NULL ? r->view : a->system.ts;
-  return r->view != NULL;
+  return attempt_show_claims(a, r->listed, n);
 }

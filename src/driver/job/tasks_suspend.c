@@ -14,7 +14,7 @@
 
 enum {
   SUSPEND_PART = 4,    /* the part of the budget in use at which suspended searches are freed */
-  SUSPEND_EIGHTHS = 3, /* likewise, with the symbolic engine's memory */
+  SUSPEND_EIGHTHS = 3, /* they are also freed at this use, with the symbolic engine's */
   WATCH_PART = 64,     /* the running search takes at most about this part between two checks */
   STATE_EXTRA = 64     /* bytes that a state takes beside its vector, at most */
 };
@@ -40,7 +40,7 @@ void tasks_discard_all(struct job_tasks *tasks) {
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
     tasks_discard(tasks, i);
     /* Short turns on a spare core get nowhere if they have to begin afresh. */
-    tasks->at[i].outgrows_part[JOB_SPARE_TURNS] = true;
+    tasks_effort(tasks, i)->outgrows_part[JOB_SPARE_TURNS] = true;
   }
   assert(tasks_suspended_bytes(tasks) == 0);
 }

@@ -30,7 +30,7 @@ enum {
    * late its answer comes, or for the cost if that is more. */
   SPARE_PART = 8,
   SPARE_COST = 20000000,
-  LARGE_WORK = 1 << 20, /* from which a leader's states outgrow the processor's caches */
+  LARGE_WORK = 1 << 20, /* from here on, the states outgrow the processor's caches */
   FREED_PART = 4        /* of all ranks, for which a leader begins again */
 };
 
@@ -58,12 +58,13 @@ void schedule_abandon(struct scheduler *sched) {
 
 struct leader {
   struct scheduler *sched;
-  struct job_tasks *tasks; /* the scheduler's */
+  struct job_tasks *tasks;
   uint32_t task;
-  uint32_t waiting;     /* the other tasks, when it began */
-  double overtime;      /* when it begins; 0: never, or it has been */
+  struct job_run run;
+  uint32_t waiting;     /* the tasks that waited when it began */
+  double overtime;      /* when overtime begins; 0: never, or it is over */
   uint64_t shared_cost; /* its likely cost when it last shared its core */
-  bool has_rounds;      /* one has been held */
+  bool has_rounds;      /* a round has been held */
   bool lacks_memory;    /* a pause ran out of memory, so none follow */
   bool wants_threads;   /* the search ends, to begin again in parallel */
   /* Of the current pause. */
@@ -73,7 +74,7 @@ struct leader {
 };
 
 static struct job_effort *effort_of(const struct leader *l) {
-  return &l->tasks->at[l->task].effort;
+  return tasks_effort(l->tasks, l->task);
 }
 
 /* Along its critical path. Its work is that of one partition or rank, but its statistics are
@@ -127,7 +128,7 @@ static uint64_t fill_spare(const struct leader *l) {
   struct leader_position at = position_of(l);
   const uint64_t least = (uint64_t)((double)scale_threshold(SPARE_COST) / at.rate) + 1;
   const uint64_t part = l->work / SPARE_PART;
-  at.latest = bits_min(at.latest, l->work + (part > least ? part : least));
+  at.latest = MIN_OF(at.latest, l->work + MAX_OF(part, least));
   rounds_fill_spare(l->sched, &at);
   return at.latest;
 }
@@ -137,7 +138,7 @@ static uint64_t fill_spare(const struct leader *l) {
 static uint64_t likely_cost(const struct leader *l) {
   enum { MAX_FACTOR = 3, EXTRA_PER_WORK = 130 };
   const uint64_t cost = cost_so_far(l);
-  return bits_min(MAX_FACTOR * cost, cost + EXTRA_PER_WORK * l->work);
+  return MIN_OF(MAX_FACTOR * cost, cost + EXTRA_PER_WORK * l->work);
 }
 
 /* Rounds are too far apart to divide a core evenly with the symbolic engine. Credits that with
@@ -152,7 +153,7 @@ static uint64_t share_core(struct leader *l) {
   if (cost > l->shared_cost && (l->shared_cost > 0 || l->work < 2 * LARGE_WORK))
     l->sched->timing.leaders_cost += cost - l->shared_cost;
   l->shared_cost = cost;
-  return l->work + bits_min(l->work / SPARE_PART, LARGE_WORK);
+  return l->work + MIN_OF(l->work / SPARE_PART, LARGE_WORK);
 }
 
 /* Once memory is short, all slices are collected, so that theirs can be freed. */
@@ -164,9 +165,9 @@ static void plan_ahead(struct leader *l) {
   if (is_round)
     hold_round(l);
   const uint64_t watch = l->work + tasks_watch_memory(l->tasks);
-  const uint64_t spare = bits_min(fill_spare(l), share_core(l));
-  l->due = bits_min(bits_min(effort_of(l)->next_round, watch),
-                    bits_min(spare, slices_next_due(sched)));
+  const uint64_t spare = MIN_OF(fill_spare(l), share_core(l));
+  l->due =
+      MIN_OF(MIN_OF(effort_of(l)->next_round, watch), MIN_OF(spare, slices_next_due(sched)));
 }
 
 /* There is none while each waiting task has a spare core. An activity that works between its
@@ -213,7 +214,7 @@ static void work_in_pause(struct leader *l) {
   if (l->work >= l->due)
     plan_ahead(l);
   cores_update(sched);
-  l->tasks->leader->wants_more_ranks = wants_more_ranks(l);
+  l->run.request.wants_more_ranks = wants_more_ranks(l);
   if (is_overtime(l))
     hold_overtime(l);
   cores_start_slices(sched, false);
@@ -253,7 +254,7 @@ static bool pause_leader(void *leader, const struct search_stats *stats, uint64_
   guarded(l, work_in_pause);
   *due = l->due;
   return !sched->stop->has_failed_fast && waiting_needs_leader(l->tasks) && !l->wants_threads &&
-         !l->tasks->leader->wants_more_ranks &&
+         !l->run.request.wants_more_ranks &&
          !settings_distrust(l->tasks->settings, l->tasks->leader);
 }
 
@@ -306,6 +307,7 @@ static bool begin_leader(struct scheduler *sched, struct job_run *run) {
     if (!tasks_is_open(sched->tasks, run->request.task))
       return false;
   }
+  run->request.wants_more_ranks = false;
   return job_run_begin(sched->job, run);
 }
 
@@ -318,27 +320,27 @@ void schedule_lead(struct scheduler *sched, uint32_t task, double seconds) {
                      .task = task,
                      .waiting = waiting,
                      .overtime = overtime_of(sched, task, waiting)};
-  struct job_run run = {
-      .request = {
-          .task = task, .stage = PLAN_MAIN, .role = ATTEMPT_LEADING, .seconds = seconds}};
+  struct job_run *run = &l.run;
+  run->request = (struct job_request){
+      .task = task, .stage = PLAN_MAIN, .role = ATTEMPT_LEADING, .seconds = seconds};
   if (plan_allows_nesting(sched->plan) &&
       (tasks_count_open(sched->tasks) > 1 || plan_chooses_methods(sched->plan))) {
-    run.request.pause = (struct search_pause_options){.call = pause_leader, .context = &l};
-    run.request.spare_cores = cores_to_spare(sched, waiting);
+    run->request.pause = (struct search_pause_options){.call = pause_leader, .context = &l};
+    run->request.spare_cores = cores_to_spare(sched, waiting);
   } else if (sched->plan->threads.is_automatic && sched->tasks->at[task].partitions > 0) {
-    run.request.pause = (struct search_pause_options){.call = watch_width, .context = &l};
+    run->request.pause = (struct search_pause_options){.call = watch_width, .context = &l};
   }
-  while (begin_leader(sched, &run)) {
+  while (begin_leader(sched, run)) {
     cores_assign(sched);
     cores_start_slices(sched, false);
     cpu_charge(&sched->cpu, JOB_LEADERS);
-    job_run_search(&run);
+    job_run_search(run);
     guarded(&l, collect_all);
     cpu_charge(&sched->cpu, JOB_OTHER);
-    if (job_run_end(sched->job, &run))
+    if (job_run_end(sched->job, run))
       break;
-    if (sched->plan->ranks != NULL && run.request.spare_cores > 0)
-      run.request.spare_cores = cores_to_spare(sched, waiting);
+    if (sched->plan->ranks != NULL && run->request.spare_cores > 0)
+      run->request.spare_cores = cores_to_spare(sched, waiting);
   }
   cores_update(sched);
 }

@@ -6,9 +6,9 @@
  */
 #include "driver/symbolic/results.h"
 
+#include "driver/attempt/widen.h"
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
-#include "driver/nets/widen.h"
 #include "driver/symbolic/finding.h"
 #include "driver/symbolic/net_results.h"
 
@@ -27,7 +27,6 @@ static void take_violation(struct job_sets *sets, uint32_t task,
   stats.sets.is_shortest = answer->is_shortest;
   if (!session_reopens(sets->tasks, task))
     return;
-  tasks_drop_witness(sets->tasks, task);
   struct sharing_witness *w = sharing_add_witness(sets->tasks, task, &answer->path);
   if (w == NULL)
     return;
@@ -232,7 +231,7 @@ static enum job_sets_state end_session(struct job_sets *sets, enum search_limit 
   const bool keeps_snapshots = end == SYMBOLIC_STOPPED && (limit != SEARCH_NO_LIMIT ||
                                                            sets->session->options.saves_always);
   struct outcome_totals *totals = &sets->costs->totals;
-  totals->states += bits_min(report->stats.stored, UINT64_MAX - totals->states);
+  totals->states += MIN_OF(report->stats.stored, UINT64_MAX - totals->states);
   sets->lacked_time = limit == SEARCH_TIME && report->complaint == NULL;
   session_close(sets);
   if (!keeps_snapshots)

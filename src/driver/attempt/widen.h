@@ -3,12 +3,12 @@
  *
  * This applies only to nets, and not with --token-bits.
  */
-#ifndef CAIRN_DRIVER_NETS_WIDEN_H
-#define CAIRN_DRIVER_NETS_WIDEN_H
+#ifndef CAIRN_DRIVER_ATTEMPT_WIDEN_H
+#define CAIRN_DRIVER_ATTEMPT_WIDEN_H
 
 #include "driver/attempt/attempt.h"
 
-enum { WIDEN_MAX_BITS = 32 }; /* of a counter */
+enum { WIDEN_MAX_BITS = 32 }; /* the widest counter */
 
 /* Calls attempt_search(). If that ends at an overflow or runs out of memory, and a firing
  * sequence proves a place unbounded, that proof becomes the result's error. */
