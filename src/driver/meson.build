@@ -7,7 +7,7 @@ driver_lib = static_library('driver', files(
   'cluster/cluster.c', 'cluster/division.c',
   'job/job_aside.c', 'job/job_audit.c', 'job/job_begin.c', 'job/job_keep.c', 'job/job_open.c', 'job/job_search.c', 'job/job_shorten.c',
   'job/reporter.c', 'job/restart.c', 'job/sets.c', 'job/shared_results.c', 'job/sharing.c', 'job/stop.c',
-  'job/tasks.c', 'job/tasks_check.c', 'job/tasks_suspend.c',
+  'job/tasks.c', 'job/tasks_check.c',
   'load/applicable.c', 'load/buffers.c', 'load/claim_names.c', 'load/exempt.c', 'load/headers.c', 'load/loader.c', 'load/old_trail.c',
   'load/variants.c',
   'methods/methods.c', 'methods/pilot.c', 'methods/reductions.c',

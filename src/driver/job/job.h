@@ -84,6 +84,11 @@ bool job_prove_on_sets(struct job *, struct attempt *, struct symbolic_options, 
 
 /* job_audit.c */
 
+/* Audits an attempt that has just searched, and records the evidence if it passes. False if it
+ * must be repeated. */
+bool job_vouch(struct job *, struct attempt *);
+/* Reports that the symbolic engine and the compiled model disagree. Either may be wrong. */
+void job_dispute(struct job *, const char *complaint);
 /* Warns that a fact has failed and these methods go unused, and puts that into the report. */
 void job_note_failure(struct job *, const char *complaint, const char *methods);
 /* Reports that an abstraction has failed an audit, rules all out, and takes back their
@@ -92,11 +97,6 @@ void job_distrust_abstraction(struct job *, const char *complaint);
 
 /* job_keep.c */
 
-/* Audits an attempt that has just searched, and records the evidence if it passes. False if it
- * must be repeated. */
-bool job_vouch(struct job *, struct attempt *);
-/* Reports that the symbolic engine and the compiled model disagree. Either may be wrong. */
-void job_dispute(struct job *, const char *complaint);
 /* Takes ownership of the active attempt, which has finished. A decisive one completes its task;
  * any other is kept only if it is no probe, and is the main search or got furthest. */
 void job_keep(struct job *, struct attempt *, bool is_decisive);

@@ -1,7 +1,6 @@
 /* job_aside.c - proofs about a model that is derived from the job's. See job.h. */
-#include "driver/job/state.h"
-
 #include "driver/job/sets.h"
+#include "driver/job/state.h"
 
 static bool is_proof(struct job *job, struct attempt *a) {
   a->outcome.result = &a->result;

@@ -117,6 +117,11 @@ void job_distrust_abstraction(struct job *job, const char *complaint) {
   take_back_proofs(job);
 }
 
+void job_dispute(struct job *job, const char *complaint) {
+  job->audit.has_disagreement = true;
+  job_note_failure(job, complaint, job->is_finished ? NULL : "the symbolic engine");
+}
+
 /* ---- statements ---- */
 
 /* The statements outside of which, by this result, nothing is executed; or NULL. */
@@ -295,7 +300,7 @@ static void audit_search(struct job *job, struct attempt *a) {
     job_distrust(job, a, result.failed, result.complaint);
 }
 
-bool job_audit(struct job *job, struct attempt *a) {
+static bool job_audit(struct job *job, struct attempt *a) {
   job->audit.lacks_compiled |= a->result.verdict == SEARCH_VERIFIED &&
                                !job->plan->o->value[OPTION_NO_AUDIT].given &&
                                loaded_is_interpreted(a->variant->loaded);
@@ -313,4 +318,13 @@ bool job_audit(struct job *job, struct attempt *a) {
   return !settings_distrust(&job->settings, a) ||
          (!needs_audit(a) &&
           (a->result.error.kind != SEARCH_NO_ERROR || stop_is_due(&job->stop)));
+}
+
+bool job_vouch(struct job *job, struct attempt *a) {
+  const bool stands = job_audit(job, a);
+  if (a->role != ATTEMPT_ASIDE)
+    tasks_effort(&job->tasks, attempt_task(a))->is_unaudited =
+        job->plan->o->value[OPTION_NO_AUDIT].given;
+  a->outcome.evidence = stands && !settings_distrust(&job->settings, a) ? GATE_AUDITED : 0u;
+  return stands;
 }

@@ -14,20 +14,6 @@
 /* Of the time that is left, for the replay without merging. The trail has yet to be written. */
 static const double COMPARING_PART = 0.25;
 
-bool job_vouch(struct job *job, struct attempt *a) {
-  const bool stands = job_audit(job, a);
-  if (a->role != ATTEMPT_ASIDE)
-    tasks_effort(&job->tasks, attempt_task(a))->is_unaudited =
-        job->plan->o->value[OPTION_NO_AUDIT].given;
-  a->outcome.evidence = stands && !settings_distrust(&job->settings, a) ? GATE_AUDITED : 0u;
-  return stands;
-}
-
-void job_dispute(struct job *job, const char *complaint) {
-  job->audit.has_disagreement = true;
-  job_note_failure(job, complaint, job->is_finished ? NULL : "the symbolic engine");
-}
-
 /* A completed attempt that found the same error in the system (not in a claim), or NULL. */
 static const struct attempt *same_violation(const struct job_tasks *tasks,
                                             const struct attempt *a) {

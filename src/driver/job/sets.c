@@ -49,8 +49,8 @@ struct waiting {
 static bool juggle(void *waiting) {
   struct waiting *w = waiting;
   struct symbolic *engine = w->reporter->engine;
-  const uint32_t most =
-      MIN_OF(symbolic_wanted_cores(engine), w->reporter->tasks->plan->threads.n);
+  const uint32_t cores = w->reporter->tasks->plan->threads.n;
+  const uint32_t most = MIN_OF(symbolic_wanted_cores(engine), cores);
   const struct symbolic_cpu cpu = symbolic_cpu(engine);
   assert(cpu.busiest >= 0 && cpu.busiest <= cpu.all);
   (void)cpu;

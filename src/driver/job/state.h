@@ -64,8 +64,6 @@ const char *job_begin_checkpoints(struct job *, struct attempt *);
 
 /* True if the attempt is to keep samples for an audit. */
 bool job_audits(const struct job *, const struct attempt *);
-/* Audits an attempt that has just searched. False if it must be repeated. */
-bool job_audit(struct job *, struct attempt *);
 /* Reports that a fact of the attempt has failed, and rules out the reductions that rely on it.
  * The tasks that they have proved are reopened, or after job_finish() made inconclusive. */
 void job_distrust(struct job *, const struct attempt *, enum check_fact, const char *complaint);

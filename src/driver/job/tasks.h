@@ -90,8 +90,6 @@ static inline uint64_t tasks_first_states(const struct job_tasks *tasks,
                                               : scale_first_states(tasks->plan->o);
 }
 
-/* tasks.c */
-
 /* Chooses each task's partitions and, under the automatic plan, its reductions. */
 void tasks_init(struct job_tasks *);
 /* Drops all attempts. It may be called without tasks_init(). */
@@ -142,13 +140,6 @@ void tasks_discard_stage(struct job_tasks *, uint32_t task, enum plan_stage);
 /* Makes the task inconclusive if a complete search has decided it. */
 void tasks_withdraw_proof(struct job_tasks *, uint32_t task, const char *why);
 
-/* tasks_check.c */
-
-/* Between two slices: a description of the first broken invariant, or NULL. */
-const char *tasks_check(const struct job_tasks *);
-
-/* tasks_suspend.c */
-
 /* True if there is enough memory to keep suspended searches. */
 bool tasks_may_suspend(const struct job_tasks *);
 /* The memory of all suspended searches; 0 if there are none. */
@@ -157,5 +148,10 @@ void tasks_discard_all(struct job_tasks *);
 /* Called in the pauses of the running search: frees the suspended searches if memory is short.
  * Returns the work after which it must be called again. */
 uint64_t tasks_watch_memory(struct job_tasks *);
+
+/* tasks_check.c */
+
+/* Between two slices: a description of the first broken invariant, or NULL. */
+const char *tasks_check(const struct job_tasks *);
 
 #endif

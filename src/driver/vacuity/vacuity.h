@@ -9,8 +9,7 @@
  * property by its task. */
 void vacuity_test(const struct job_sets *, uint64_t cost, struct outcome_vacuity *);
 
-/* conditions.c searches for a state for each condition of the properties (lang/conditions.h).
- */
+/* conditions.c searches for a state for each condition (lang/conditions.h). */
 
 struct conditions_client {
   void *context;
