@@ -28,8 +28,9 @@ typedef void search_function(const struct ts *, const struct search_options *, s
 /* If a search that is now closed ran out of memory, makes the trial searches with this
  * function, and fills result->estimate with what each growing store would take for its states.
  */
-void search_try_stores(search_function *, const struct ts *, const struct search_options *,
-                       double began, struct search_result *);
+void search_try_stores(search_function *search, const struct ts *ts,
+                       const struct search_options *options, double began,
+                       struct search_result *result);
 
 /* Whether the search could have started with this store. Cycle searches and parallel searches
  * rule some out. */
