@@ -244,9 +244,9 @@ bool tasks_reduces(const struct job_tasks *tasks, uint32_t task) {
          (r->of_model != 0 || r->kind != NULL);
 }
 
-/* ---- suspended searches ----
- *
- * A search that runs in the pauses of another (schedule/schedule.h) keeps its memory between
+/* ---- suspended searches ---- */
+
+/* A search that runs in the pauses of another (schedule/schedule.h) keeps its memory between
  * them, so that it can continue. That memory is only borrowed. It is returned once a quarter of
  * the budget is in use, well before a search begins to economise, which it does at half. The
  * budget is examined at fixed amounts of work, so equal runs return it at the same point.
