@@ -213,6 +213,27 @@ static void add_premise(struct arena *arena, const struct claim *of, uint32_t su
   *ARENA_PUSH(arena, out) = claim;
 }
 
+/* ---- fairness premises ---- */
+
+/* Appends the claim that accepts every run which meets the premises of another. */
+static void add_fair_runs(struct arena *arena, const struct claim *of, uint32_t subject,
+                          struct language_claims *out) {
+  static const struct claim_cube always = {0, 0};
+  static const struct claim_edge loop = {.marks = 1, .cube = &always, .n_cubes = 1};
+  static const uint32_t first[] = {0, 1};
+  struct claim claim = claim_for(
+      arena, of, (struct claim_condition){"no run meets its fairness premises", subject});
+  claim.n_states = claim.n_marks = 1;
+  claim.edge = &loop;
+  claim.first = first;
+  claim.first_atom = of->premise[0].first_atom;
+  claim.n_atoms = 0;
+  claim.stutter_invariant = claim.has_cycles = true;
+  claim.premise = of->premise;
+  claim.n_premises = claim.n_pairs = of->n_premises;
+  *ARENA_PUSH(arena, out) = claim;
+}
+
 /* ---- the interface ---- */
 
 void conditions_add(struct arena *arena, const struct claim *claim, uint32_t subject,
@@ -228,6 +249,8 @@ void conditions_add(struct arena *arena, const struct claim *claim, uint32_t sub
     const struct claim_condition own = {finding_of(arena, c), subject};
     add_formula(arena, c, claim_for(arena, claim, own), out);
   }
+  if (claim->n_premises > 0)
+    add_fair_runs(arena, claim, subject, out);
 }
 
 /* DVE's `assert s: c` is the property `P.s imply c`. One whose c is false states that s is
@@ -256,8 +279,9 @@ bool conditions_cover_all_states(const struct claim *claim) {
 }
 
 bool conditions_exist(struct arena *arena, const struct claim *claim) {
-  return claim->formula != NULL ? walk_formula(arena, claim->formula).found.n > 0
-                                : has_premise(claim);
+  return claim->formula != NULL
+             ? claim->n_premises > 0 || walk_formula(arena, claim->formula).found.n > 0
+             : has_premise(claim);
 }
 
 void conditions_add_unknown(struct arena *arena, struct language_claims *out) {

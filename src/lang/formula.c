@@ -131,18 +131,6 @@ static void push(struct arena *arena, struct language_claims *claims, struct cla
   *ARENA_PUSH(arena, claims) = *claim;
 }
 
-/* Stands for a formula that cannot be translated. Its automaton accepts every run, so that
- * nothing can mistake it for a property that holds. */
-static struct claim too_large(struct arena *arena, struct claim claim, const char *why) {
-  const char *unused = NULL;
-  claim.formula = ltl_node_make(arena, LTL_FALSE, NULL, NULL, (struct span){0});
-  ltl_claim_make(arena, claim.formula, &claim, &unused);
-  claim.n_atoms = 0;
-  claim.has_cycles = true;
-  claim.too_large = why;
-  return claim;
-}
-
 /* Parses a formula and adds the claim that accepts the runs that violate it. `is_requested`
  * says that it comes from the user, not from the model. */
 static bool add_formula(struct arena *arena, struct diag *diag, const struct source *source,
@@ -158,17 +146,16 @@ static bool add_formula(struct arena *arena, struct diag *diag, const struct sou
     return false;
   const char *text =
       source_squeeze(arena, (struct span){source, 0, source->length}, FORMULA_WIDTH);
-  const struct claim named = {.name = text,
-                              .description = arena_printf(arena, "ltl %s", text),
-                              .is_requested = true,
-                              .first_atom = claims->n_atoms,
-                              .n_atoms = reading.n,
-                              .formula = f->root};
-  struct claim claim = named;
+  struct claim claim = {.name = text,
+                        .description = arena_printf(arena, "ltl %s", text),
+                        .is_requested = true,
+                        .first_atom = claims->n_atoms,
+                        .n_atoms = reading.n,
+                        .formula = f->root};
   if (premises_make_claim(arena, f->root, atoms->premises, &claim, &copies, &why))
     short_circuit_prepare(&claim);
   else
-    claim = too_large(arena, named, why);
+    ltl_claim_too_large(arena, &claim, why);
   for (uint32_t i = 0; i < copies.n; i++) {
     const struct formula_atom *atom = &reading.at[copies.at[i]];
     if (!atoms->add(atoms->context, diag_open(arena), atom->text, atom->span))

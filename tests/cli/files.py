@@ -181,7 +181,7 @@ def check_options_of_trails(t):
     t.file("m.trail", text.replace("option define=N=3", "option send-full=fog"))
     t.error("trail", "m.pml", "m.trail", says="no option 'send-full=fog' for a model")
     t.file("m.trail", text.replace("cairn trail 7", "cairn trail 9"))
-    t.error("trail", "m.pml", "m.trail", says="formats 1 to 8 only")
+    t.error("trail", "m.pml", "m.trail", says="formats 1 to 9 only")
     t.file("m.trail", in_format(text, 2))
     t.run("trail", "m.pml", "m.trail")
     t.file("m.trail", in_format(text, 1))

@@ -121,7 +121,7 @@ def check_a_formula_that_is_too_large_is_named(t):
         done = t.run("check", "m.pml", "--cycles", "ndfs", status=3)
         assert re.search(r"ltl round \(m\.pml:8\b.*the default methods need not translate", done.stdout), done.stdout
         found = verdicts(t.check("m.pml", "--cycles", "ndfs", status=3))
-        assert (found[None], found["small"], found.get("round", "inconclusive")) == ("verified", "verified", "inconclusive")
+        assert found == {None: "verified", "small": "verified", "round": "inconclusive"}, found
 
 
 def check_a_large_formula_of_the_command_line_leaves_the_others(t):
@@ -132,6 +132,22 @@ def check_a_large_formula_of_the_command_line_leaves_the_others(t):
         assert [c["verdict"] for c in answer["claims"] if c["name"]] == ["inconclusive", "verified"]
         t.check("m.dve", "--ltl", wide, "--ltl", "[] (at < 2)", *engine, status=1)
     assert "is too large: it has more than 64 different conditions" in t.run("check", "m.dve", "--ltl", wide, status=3).stdout
+
+
+def check_what_is_no_premise_is_translated(t):
+    """A run may show either of a and b again and again, but not both."""
+    t.file("m.pml", "bit a, b, c;\nactive proctype P() { if :: do :: a = !a od :: do :: b = !b od fi }\n")
+    for engine in ENGINES:
+        t.check("m.pml", "--ltl", "(([]<> a && []<> b) -> []<> c) -> <> c", *engine, status=1)
+        t.check("m.pml", "--ltl", "(([]<> a || []<> b) -> []<> c) -> <> c", *engine)
+
+
+def check_a_reduction_keeps_what_premises_read(t):
+    """Only the premises read a and b, and only one order of the steps has both set."""
+    t.file("m.pml", "bit a, b; byte tried, passed;\nactive proctype P() { do :: a = 1; a = 0 od }\n"
+           "active proctype Q() { do :: b = 1; b = 0 od }\n"
+           f"ltl never_both {{ ({fair_links(range(1, 40))} && []<> (a && b) && []<> (a && !b)) -> <> (tried == 1) }}\n")
+    t.check("m.pml", "--claim", "never_both", "--reduce", "auto", status=1)
 
 
 def check_an_error_in_a_premise_is_an_error_of_the_model(t):
@@ -149,14 +165,14 @@ def check_a_pass_is_vacuous_if_no_run_meets_the_premises(t):
     t.file("m.pml", "byte at;\nactive proctype P() { do :: at < 2 -> at++ :: skip od }\n")
     for engine in [*ENGINES, ["--cycles", "ndfs"]]:
         for second, is_vacuous in ("at == 2", True), ("at < 2", False):
-            words = ["m.pml", "--ltl", f"([]<> (at == 0) && []<> ({second})) -> []<> (at == 0)", *engine]
+            words = ["m.pml", "--ltl", f"([]<> (at == 0) && []<> ({second})) -> [] (at < 3)", *engine]
             findings = [f["message"] for f in t.check(*words)["vacuity"]["findings"]]
             assert ("no run meets its fairness premises" in findings) == is_vacuous, findings
-    words = ["m.pml", "--ltl", "[]<> (at == 0) -> []<> (at != 1)", "--fail-vacuous"]
+    words = ["m.pml", "--ltl", "[]<> (at == 0) -> <> [] (at != 1)", "--fail-vacuous"]
     t.check(*words)
     t.file("m.pml", "byte at;\nactive proctype P() { do :: skip od }\nactive proctype Q() { at = 1; at = 2 }\n")
     t.check(*words)
-    assert "no run meets its fairness premises" in t.run("check", *words, "--fairness", "weak", status=1).stderr
+    assert "no run meets its fairness premises" in t.run("check", *words, "--fairness", "weak", status=1).stdout
 
 
 def check_a_search_with_premises_is_resumed(t):
@@ -173,7 +189,7 @@ def check_spin_takes_premises(t):
         assert f"errors: {errors}\n" in done.stdout, done.stdout
     assert "START OF CYCLE" in t.run("spin", "-t", "-p", "m.pml").stdout
     t.run("spin", "-a", "m.pml")
-    assert "round has too many fairness premises" in (t.folder / "_spin_nvr.tmp").read_text()
+    assert "round is too large" in (t.folder / "_spin_nvr.tmp").read_text()
     t.run("spin", "-a", ring(t, 2))
     assert "passed == 1" in (t.folder / "_spin_nvr.tmp").read_text()
 

@@ -205,6 +205,10 @@ for name in "plain", "comment", "macro":
     CHECKPOINTS[f"included-{name}"] = f"included-{name}.pml --allow-c"
     TRAILS[f"included-{name}"] = f"included-{name}.pml --allow-c --invariant 'a < 3'"
 CHECKPOINTS["included-continued"] = "included.c"
+# Up to version 1.1.0, fairness premises are translated.
+for name, words in [("", ""), ("-weak", " --fairness weak"), ("-ndfs", " --cycles ndfs")]:
+    TRAILS["premises" + name] = "links.pml --claim stuck" + words
+    CHECKPOINTS["premises" + name] = "links.pml --claim goes_round --plan none" + words
 
 # The same as CHECKPOINTS, on two MPI ranks.
 SETS = {

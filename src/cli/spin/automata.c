@@ -178,8 +178,7 @@ int spin_print_automata(struct spin *s) {
     const struct claim *claim = &l.ts->shape->claim[i];
     struct claim whole;
     if (!premises_translate(l.arena, claim, &whole))
-      fprintf(stderr, "note: %s has too many fairness premises for an automaton\n",
-              claim->description);
+      fprintf(stderr, "note: %s is too large for an automaton\n", claim->description);
     else if (!claim_is_label(claim))
       print_claim(&p, l.ts->shape, &whole);
   }

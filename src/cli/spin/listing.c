@@ -91,8 +91,7 @@ void spin_leave_claims(const struct loaded *l) {
       if (claim->kind == CLAIM_FORMULA && premises_translate(l->arena, claim, &whole))
         put_claim(out.file, &whole, m);
       else if (claim->kind == CLAIM_FORMULA)
-        fprintf(out.file, "/* %s has too many fairness premises for a never claim */\n",
-                claim->name);
+        fprintf(out.file, "/* %s is too large for a never claim */\n", claim->name);
     }
     if (outfile_commit(&out))
       return;

@@ -105,6 +105,14 @@ bool attempt_follow_paths(struct attempt *a, struct ts_paths paths) {
   return true;
 }
 
+bool attempt_take_claim(struct attempt *a, const struct claim *claim) {
+  system_close(&a->system);
+  if (system_open(&a->system, a->variant->loaded, claim) != NULL)
+    return false;
+  a->outcome.shape = a->system.base->shape;
+  return true;
+}
+
 bool attempt_show_claims(struct attempt *a, const struct claim **claim, uint32_t n) {
   const struct loaded *l = a->variant->loaded;
   struct riders *r = &a->riders;

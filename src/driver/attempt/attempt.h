@@ -88,6 +88,8 @@ bool attempt_open(struct attempt *, const char **refusal);
 /* Makes the system one that follows these paths, if there are any. They must outlive the
  * attempt. False if memory ran out. */
 bool attempt_follow_paths(struct attempt *, struct ts_paths);
+/* Makes the system the product with a claim of the variant. False if memory ran out. */
+bool attempt_take_claim(struct attempt *, const struct claim *);
 /* Names the claims that the search tests in each state, for its audit. Under partial order
  * reduction, it then runs on a view in which their atoms are visible. The array must outlive
  * the attempt. False if memory ran out. */

@@ -1,6 +1,7 @@
 /* job_aside.c - proofs about a model that is derived from the job's. See job.h. */
 #include "driver/job/state.h"
 
+#include "driver/attempt/judge.h"
 #include "driver/job/sets.h"
 
 static bool is_proof(struct job *job, struct attempt *a) {
@@ -29,6 +30,8 @@ bool job_prove(struct job *job, struct attempt *a, const char *title) {
   a->search.reduce.is_audited = job_audits(job, a);
   attempt_search(a, true);
   a->search.context = NULL;
+  a->outcome.result = &a->result;
+  a->outcome.reason = judge_endless(a->variant->loaded, &a->outcome);
   return is_proof(job, a);
 }
 
@@ -69,9 +72,12 @@ bool job_prove_on_sets(struct job *job, struct attempt *a, struct symbolic_optio
   question[0] = (struct symbolic_question){.kind = SYMBOLIC_SAFETY, .omits_path = true};
   for (uint32_t i = 0; i < a->riders.n_shown; i++)
     question[1 + i] = (struct symbolic_question){
-        .kind = SYMBOLIC_INVARIANT, .claim = a->riders.shown[i], .omits_path = true};
+        .kind = a->riders.shown[i]->has_cycles ? SYMBOLIC_CLAIM : SYMBOLIC_INVARIANT,
+        .claim = a->riders.shown[i],
+        .omits_path = true};
   options.question = question;
   options.is_for_claims = true;
+  options.fairness = a->search.fairness;
   options.is_audited = !job->plan->o->value[OPTION_NO_AUDIT].given;
   a->search.reduce.is_audited = job_audits(job, a);
   struct symbolic *s = symbolic_open(l->ts, &options, l->budget);

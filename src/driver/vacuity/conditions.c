@@ -9,6 +9,9 @@
  * The claims are tested like the riders of a shared search (job/sharing.h), which is sound for
  * the same reason: their atoms are visible, and the symmetry group preserves each. A condition
  * is reported only if it is still open after a search that the job accepts as a proof.
+ *
+ * The fairness premises of a formula are a further condition, whose claim has pairs. It is met
+ * by a cycle, so it gets searches of its own, after the others.
  */
 #include "driver/vacuity/vacuity.h"
 
@@ -17,6 +20,7 @@
 #include "driver/plan/threads.h"
 
 #include "base/bits.h"
+#include "search/engine.h"
 #include "search/frontier/frontier.h"
 #include "ts/product/claim_steps.h"
 
@@ -40,6 +44,7 @@ struct tests {
   uint32_t n;              /* the number of conditions */
   uint8_t *is_met;         /* by condition: a state satisfies it, or it is not wanted */
   uint64_t cost_left;      /* for all further searches */
+  uint32_t premises; /* the only open condition, if that is met by a cycle; otherwise TS_NONE */
 };
 
 static const struct ts *model_of(const struct tests *t) {
@@ -140,7 +145,8 @@ static struct attempt *begin(struct tests *t, struct search_options methods) {
   struct attempt *a = job_begin_aside(t->sets->job, t->variant);
   if (a != NULL)
     a->search = methods;
-  if (a != NULL && attempt_show_claims(a, open, n))
+  if (a != NULL && (methods.engine != NULL ? attempt_take_claim(a, open[0])
+                                           : attempt_show_claims(a, open, n)))
     return a;
   tasks_drop(t->sets->tasks, a);
   t->out->lacks_memory = true;
@@ -164,26 +170,41 @@ static bool search(struct tests *t, struct search_options methods) {
   options->store = (struct search_store_options){.kind = store_kinds[0], .migrates = true};
   options->limit.seconds = stop_seconds_left(t->sets->stop);
   options->as_found = true;
-  options->visit = visit;
-  options->visitor = t;
-  options->summary = &summary;
+  if (t->premises == TS_NONE) {
+    options->visit = visit;
+    options->visitor = t;
+    options->summary = &summary;
+  }
   attempt_allow(a, t->cost_left, COST_WORK);
   options->pause.ticks = attempt_ticks(t->cost_left);
   const bool is_proof = job_prove(t->sets->job, a, "vacuity");
   const uint64_t cost = search_cost(a->system.ts->shape, &a->result.stats, a->result.work);
   t->cost_left -= MIN_OF(cost, t->cost_left);
+  if (a->result.error.kind == SEARCH_ACCEPTANCE)
+    t->is_met[t->premises] = true;
   end(t, a);
   return is_proof || !has_open(t);
 }
 
-/* Depth-first at random for deep states, then breadth-first for those that this passes by. */
+/* The methods of a complete search. */
+static struct search_options methods_of(const struct tests *t) {
+  if (t->premises == TS_NONE)
+    return (struct search_options){.order.kind = frontier_by_name("bfs")};
+  return (struct search_options){.engine = engine_by_name("scc"),
+                                 .order.kind = frontier_by_name("dfs"),
+                                 .fairness = t->sets->plan->search.fairness};
+}
+
+/* Depth-first at random for deep states, then in the usual order for those that this passes by.
+ */
 static bool search_plain(struct tests *t) {
-  struct search_options options = {
-      .order = {.kind = frontier_by_name("dfs"), .siblings = SEARCH_SHUFFLED},
-      .limit.states = scale_first_states(t->sets->plan->o)};
+  struct search_options options = methods_of(t);
+  options.order = (struct search_order_options){.kind = frontier_by_name("dfs"),
+                                                .siblings = SEARCH_SHUFFLED};
+  options.limit.states = scale_first_states(t->sets->plan->o);
   if (search(t, options))
     return true;
-  options.order = (struct search_order_options){.kind = frontier_by_name("bfs")};
+  options.order = methods_of(t).order;
   return search(t, options);
 }
 
@@ -193,21 +214,22 @@ static bool search_reduced(struct tests *t) {
   const struct plan *plan = t->sets->plan;
   const struct job_task *task = t->sets->tasks->at;
   struct stages_reductions r = stages_reductions(plan, &(struct plan_task){.claim = TS_NONE});
-  struct search_options options = {
-      .order.kind = frontier_by_name("bfs"),
-      .limit.states =
-          STATES_FACTOR * MIN_OF(t->sets->costs->totals.states, INT32_MAX) + MIN_STATES};
+  struct search_options options = methods_of(t);
+  options.limit.states =
+      STATES_FACTOR * MIN_OF(t->sets->costs->totals.states, INT32_MAX) + MIN_STATES;
   if (plan->o->value[OPTION_REDUCE].given) {
     r.of_model = plan->loaded->reductions;
     r.kind = plan->loaded->wants_control ? reductions_automatic() : NULL;
   }
-  r.kind = t->sets->settings->distrusted & REDUCE_POR ? NULL : r.kind;
+  if ((t->sets->settings->distrusted & REDUCE_POR) || options.fairness == SEARCH_STRONG)
+    r.kind = NULL;
   if (!may_search(t) || !load(t, r.of_model, r.kind != NULL))
     return false;
   if (r.kind != NULL && model_of(t)->shape->control != NULL)
     options.reduce = (struct search_reduce_options){.kind = r.kind, .automatic = true};
   const bool has_threads =
-      plan->ranks == NULL || (plan->threads.n > 1 && !model_of(t)->is_serial);
+      options.engine == NULL &&
+      (plan->ranks == NULL || (plan->threads.n > 1 && !model_of(t)->is_serial));
   for (uint32_t i = 0; i < plan->n_tasks && has_threads; i++)
     if (task[i].attempt != NULL && task[i].attempt->result.parallel.partitions > 0)
       options.parallel = (struct search_parallel_options){
@@ -226,7 +248,7 @@ static bool search_sets(struct tests *t, const struct attempt *answer) {
   struct symbolic_options options = sets_options(sets->plan, t->variant->loaded);
   options.abstracts = answer->outcome.abstracted != NULL;
   options.order = sets->stats.sets.is_used ? sets->stats.sets.order + 1 : 0;
-  struct attempt *a = begin(t, (struct search_options){0});
+  struct attempt *a = begin(t, (struct search_options){.fairness = methods_of(t).fairness});
   if (a == NULL)
     return false;
   const bool is_proof =
@@ -250,28 +272,44 @@ static const struct attempt *answer_by_sets(const struct job_tasks *tasks) {
   return NULL;
 }
 
+/* Searches for the open conditions, and reports those that cannot be met. False if that is not
+ * settled. An abstraction can show that a condition is never true, but not that it is met. */
+static bool settle(struct tests *t, const struct conditions_client *client) {
+  const struct attempt *by_sets = answer_by_sets(t->sets->tasks);
+  const bool tries_plain =
+      by_sets == NULL || by_sets->outcome.abstracted != NULL || t->premises != TS_NONE;
+  const bool is_settled = (tries_plain && search_plain(t)) ||
+                          (by_sets != NULL && search_sets(t, by_sets)) || search_reduced(t);
+  for (uint32_t i = 0; i < t->n && is_settled; i++)
+    if (!t->is_met[i])
+      client->report(client->context, &model_of(t)->shape->claim[i]);
+  return is_settled;
+}
+
 static bool test_all(struct tests *t, const struct conditions_client *client) {
   if (!load(t, 0, false))
     return false;
   const struct ts_shape *shape = model_of(t)->shape;
   t->n = shape->n_claims;
   t->is_met = ARENA_ARRAY(t->sets->plan->loaded->arena, t->n + 1, uint8_t);
-  bool are_testable = true;
+  bool *needs_cycle = ARENA_ARRAY(t->sets->plan->loaded->arena, t->n + 1, bool);
+  bool is_complete = true;
   for (uint32_t i = 0; i < t->n; i++) {
     const struct claim_condition *c = shape->claim[i].condition;
     const bool is_wanted = client->is_wanted(client->context, c);
-    are_testable &= !is_wanted || c->finding != NULL;
+    is_complete &= !is_wanted || c->finding != NULL;
     t->is_met[i] = !is_wanted || c->finding == NULL || !invariant_is(shape, &shape->claim[i]);
+    needs_cycle[i] = is_wanted && shape->claim[i].n_pairs > 0;
   }
-  /* An abstraction can show that a condition is never true, but not that it is met. */
-  const struct attempt *by_sets = answer_by_sets(t->sets->tasks);
-  const bool tries_plain = by_sets == NULL || by_sets->outcome.abstracted != NULL;
-  const bool is_settled = (tries_plain && search_plain(t)) ||
-                          (by_sets != NULL && search_sets(t, by_sets)) || search_reduced(t);
-  for (uint32_t i = 0; i < t->n && is_settled; i++)
-    if (!t->is_met[i])
-      client->report(client->context, &model_of(t)->shape->claim[i]);
-  return is_settled && are_testable;
+  is_complete &= settle(t, client);
+  for (t->premises = 0; t->premises < t->n; t->premises++) {
+    if (!needs_cycle[t->premises])
+      continue;
+    memset(t->is_met, true, t->n);
+    t->is_met[t->premises] = false;
+    is_complete &= (t->variant != NULL || load(t, 0, false)) && settle(t, client);
+  }
+  return is_complete;
 }
 
 /* The author's C code is not run more often than the verdict needs. */
@@ -286,6 +324,7 @@ bool conditions_test(const struct job_sets *sets, struct outcome_vacuity *out, u
   jmp_buf out_of_memory;
   *t = (struct tests){.sets = sets,
                       .out = out,
+                      .premises = TS_NONE,
                       .cost_left = l->o->value[OPTION_FAIL_VACUOUS].given
                                        ? UINT64_MAX
                                        : MAX_OF(cost, MIN_COST)};

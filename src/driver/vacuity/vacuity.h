@@ -15,7 +15,7 @@ void vacuity_test(const struct job_sets *, uint64_t cost, struct outcome_vacuity
 struct conditions_client {
   void *context;
   bool (*is_wanted)(void *context, const struct claim_condition *);
-  /* Receives the claim of each condition that no reachable state satisfies. */
+  /* Receives the claim of each condition that no reachable state, or no run, satisfies. */
   void (*report)(void *context, const struct claim *);
 };
 

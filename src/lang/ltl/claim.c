@@ -112,6 +112,16 @@ bool ltl_claim_make(struct arena *arena, const struct ltl_node *formula, struct 
   return true;
 }
 
+/* Its automaton accepts every run, so that nothing can mistake it for a property that holds. */
+void ltl_claim_too_large(struct arena *arena, struct claim *claim, const char *why) {
+  const char *unused = NULL;
+  claim->n_atoms = claim->n_premises = claim->n_pairs = 0;
+  claim->formula = ltl_node_make(arena, LTL_FALSE, NULL, NULL, (struct span){0});
+  ltl_claim_make(arena, claim->formula, claim, &unused);
+  claim->has_cycles = true;
+  claim->too_large = why;
+}
+
 void ltl_claim_from_buchi(const struct buchi *b, struct claim *claim) {
   const struct translate_options one = {.steps = TRANSLATE_ALL, .acceptance = TRANSLATE_EDGES},
                                  more = {.steps = TRANSLATE_ALL,

@@ -16,6 +16,9 @@
 bool ltl_claim_make(struct arena *, const struct ltl_node *, struct claim *claim,
                     const char **why);
 
+/* Makes the claim stand for a formula that could not be translated, for this reason. */
+void ltl_claim_too_large(struct arena *, struct claim *claim, const char *why);
+
 /* Makes the claim of an existing automaton, which is reduced first. */
 void ltl_claim_from_buchi(const struct buchi *, struct claim *claim);
 

@@ -294,6 +294,8 @@ bool premises_translate(struct arena *arena, const struct claim *claim, struct c
   const char *why = NULL;
   *whole = *claim;
   whole->n_pairs = 0;
+  if (claim->too_large != NULL)
+    return false;
   return claim->n_pairs == 0 ||
          (claim->n_pairs <= MAX_LISTED && claim->whole->n_atoms <= LTL_ATOMS &&
           ltl_claim_make(arena, claim->whole->formula, whole, &why));

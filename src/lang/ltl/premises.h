@@ -34,7 +34,7 @@ bool premises_make_claim(struct arena *, const struct ltl_node *formula, enum pr
                          struct claim *, struct premises_atoms *copies, const char **why);
 
 /* Sets *whole to a claim whose automaton includes the premises, for listings. False if that
- * would take long. */
+ * is too large. */
 bool premises_translate(struct arena *, const struct claim *, struct claim *whole);
 
 #endif

@@ -44,22 +44,3 @@ uint64_t premises_hash_letters(const struct ts *system, const struct claim *clai
   }
   return hash;
 }
-
-struct claim premises_alone(const struct claim *claim) {
-  static const struct claim_cube always = {0, 0};
-  static const struct claim_edge loop = {.marks = 1, .cube = &always, .n_cubes = 1};
-  static const uint32_t first[] = {0, 1};
-  return (struct claim){.name = claim->name,
-                        .description = claim->description,
-                        .position = claim->position,
-                        .n_states = 1,
-                        .n_marks = 1,
-                        .edge = &loop,
-                        .first = first,
-                        .first_atom = claim->premise[0].first_atom,
-                        .stutter_invariant = true,
-                        .has_cycles = true,
-                        .premise = claim->premise,
-                        .n_premises = claim->n_premises,
-                        .n_pairs = claim->n_premises};
-}

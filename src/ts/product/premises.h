@@ -28,7 +28,4 @@ uint32_t premises_fault(const struct ts *system, const struct claim *, const uin
 uint64_t premises_hash_letters(const struct ts *system, const struct claim *,
                                const uint8_t *state, uint32_t length, uint32_t *fault);
 
-/* The claim that accepts every run which meets the premises of this one. */
-struct claim premises_alone(const struct claim *);
-
 #endif

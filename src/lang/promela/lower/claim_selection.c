@@ -1,5 +1,6 @@
 /* claim_selection.c - adds the claims that the options select to the model. */
 #include "lang/lang.h"
+#include "lang/ltl/claim.h"
 #include "lang/promela/lower/lower.h"
 
 #include <string.h>
@@ -84,6 +85,14 @@ static void add(struct promela_lower *l, const struct claim *claim, const char *
     dead->n--;
 }
 
+/* Adds the claim of a formula that is too large, so that only its own task is inconclusive. An
+ * old checkpoint has no task for it. */
+static void add_too_large(struct promela_lower *l, const struct language_options *o,
+                          struct claim *claim, const char *why) {
+  ltl_claim_too_large(l->arena, claim, why);
+  add(l, claim, o->premises == PREMISES_IGNORED ? why : NULL);
+}
+
 /* Makes each state that accepts every continuation an error state, so that the violation is
  * found without a cycle search. */
 static void fail_early(struct arena *arena, struct claim *claim) {
@@ -112,10 +121,13 @@ static void add_as_spin(struct promela_lower *l, const struct language_options *
   claim.name = name;
   claim.alias = NULL;
   claim.generalised = NULL;
-  if (fits && claim.is_error == NULL)
+  if (!fits) {
+    add_too_large(l, o, &claim, why);
+    return;
+  }
+  if (claim.is_error == NULL)
     fail_early(l->arena, &claim);
-  if (fits)
-    why = lower_has_accept_labels(l) ? lower_join_accept_labels(l, &claim) : NULL;
+  why = lower_has_accept_labels(l) ? lower_join_accept_labels(l, &claim) : NULL;
   if (why != NULL)
     claim.description = arena_printf(l->arena, "ltl %s", name);
   add(l, &claim, why);
@@ -134,8 +146,12 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
     if (select_claim(l, o, formula->name, formula->alias)) {
       const bool fits = lower_formula(
           l, formula, (struct lower_formula_rules){o->premises, false}, &claim, &why);
-      lower_split_formula(l, formula, &claim);
-      add(l, &claim, fits ? NULL : why);
+      if (fits) {
+        lower_split_formula(l, formula, &claim);
+        add(l, &claim, NULL);
+      } else {
+        add_too_large(l, o, &claim, why);
+      }
     }
     add_as_spin(l, o, formula);
   }
