@@ -48,15 +48,15 @@ struct sink {
   struct budget *budget;
   enum direction direction;
   bool failed, is_unnamed, is_stopped;
-  int32_t (*stops)(void *context); /* or NULL */
+  int32_t (*stops)(void *context); /* may be NULL */
   void *context;
   int file; /* being read */
   const char *path;
   struct staged staged; /* being written */
-  FILE *stream;         /* in place of those two, or NULL */
+  FILE *stream;         /* replaces `path` and `staged`; or NULL */
   uint64_t done;        /* bytes written or read */
   uint64_t before;      /* the payload of the blocks that were read before this one */
-  uint64_t check;       /* of that block */
+  uint64_t check;       /* the checksum of the current block */
   uint32_t serial;
   /* in the buffer: the next byte to write or read; the end of the bytes to read */
   uint32_t at, end;
@@ -264,7 +264,7 @@ static bool read_block(struct sink *sink) {
 void sink_put(struct sink *sink, const void *bytes, size_t n) {
   const uint8_t *from = bytes;
   while (n > 0 && !sink->failed) {
-    size_t available = SINK_BLOCK - sink->at, some = n < available ? n : available;
+    size_t available = SINK_BLOCK - sink->at, some = MIN_OF(n, available);
     memcpy(sink->buffer + sink->at, from, some);
     sink->at += (uint32_t)some;
     from += some;
@@ -277,7 +277,7 @@ void sink_put(struct sink *sink, const void *bytes, size_t n) {
 void sink_take(struct sink *sink, void *bytes, size_t n) {
   uint8_t *to = bytes;
   while (n > 0 && !sink->failed) {
-    size_t left = sink->end - sink->at, some = n < left ? n : left;
+    size_t left = sink->end - sink->at, some = MIN_OF(n, left);
     if (left == 0 && !read_block(sink)) {
       fail_damaged(sink); /* the file ended early */
       break;

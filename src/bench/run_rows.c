@@ -35,7 +35,7 @@ enum build_state { BUILD_PENDING, BUILD_DONE, BUILD_FAILED };
 
 struct worker {
   const struct bench_job *job;
-  struct arena *arena; /* for the whole job */
+  struct arena *arena; /* lasts for the whole job */
   const struct results *done;
   FILE *file;
   char folder[256], program[4096];
@@ -124,8 +124,7 @@ static char *run_output_read(const char *path, size_t *length) {
   char *text = NULL;
   *length = 0;
   if (fstat(fileno(file), &info) == 0 && S_ISREG(info.st_mode)) {
-    size_t size =
-        (size_t)info.st_size < BENCH_MAX_OUTPUT ? (size_t)info.st_size : BENCH_MAX_OUTPUT;
+    size_t size = MIN_OF((size_t)info.st_size, BENCH_MAX_OUTPUT);
     text = malloc(size + 1);
     if (text != NULL) {
       *length = fread(text, 1, size, file);
@@ -291,7 +290,7 @@ static void report_failure(struct worker *w, const char *what, const char *detai
 
 /* ---- one run ---- */
 
-struct paths { /* of one row */
+struct paths { /* the files of one row */
   char folder[320], out[352], err[352], json[352];
 };
 

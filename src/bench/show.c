@@ -14,7 +14,7 @@
 struct entry { /* a row and its runs */
   const struct show *show;
   const struct plan_row *row;
-  const struct results_run **run; /* those that ended properly */
+  const struct results_run **run; /* the runs that ended properly */
   uint32_t n, fastest;
   /* the first failed run, or else the last one; NULL if none ran */
   const struct results_run *last;
@@ -163,7 +163,7 @@ static void show_default_table(const struct show *s, enum table_format format, F
       {"clock, s", "min(wall)"},   {"peak, MiB", "min(peak)/1048576"},
       {"time, %", SHOW_TIME},      {"memory, %", SHOW_MEMORY},
   };
-  uint32_t n = (uint32_t)(sizeof column / sizeof column[0]) - (s->relative ? 0 : 2);
+  uint32_t n = (uint32_t)COUNT_OF(column) - (s->relative ? 0 : 2);
   struct table *table = table_open(s->arena, s->plan->suite->path);
   table_column(table, "model");
   table_column(table, "run");

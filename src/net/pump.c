@@ -27,10 +27,10 @@ struct node {
 struct tree {
   const struct net_model *model;
   struct budget *budget;
-  size_t size; /* of a node */
+  size_t size; /* the bytes of a node */
   uint8_t *nodes;
   uint64_t n, capacity;
-  struct hash_table table; /* of the nodes, by state */
+  struct hash_table table; /* finds nodes by their state */
   uint64_t work;
 };
 
@@ -119,7 +119,7 @@ static bool add_node(struct tree *t, uint32_t parent, uint32_t action) {
     if (!layout->slot[i].is_unit)
       node->tokens += net_tokens(layout, layout->slot[i].place[0], node->state);
   const uint64_t before = parent == TS_NONE ? UINT64_MAX : node_at(t, parent)->min_tokens;
-  node->min_tokens = before < node->tokens ? before : node->tokens;
+  node->min_tokens = MIN_OF(before, node->tokens);
   return true;
 }
 

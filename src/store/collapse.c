@@ -32,7 +32,7 @@ struct store {
   bool simd;          /* the processor has the instructions for INDEX_SIMD and CUT_NATIVE */
   struct extra extra; /* opaque bits */
 
-  uint64_t work_bytes; /* of all workers, except what the parts count */
+  uint64_t work_bytes; /* the memory of all workers, except what the parts count */
 };
 
 struct collapse_worker {
@@ -207,7 +207,7 @@ static uint32_t collapse_put(struct store_work *work, struct rows *rows, uint32_
   const struct store *s = work->store;
   struct batch_probe probe;
   while (from < to) {
-    uint32_t n = to - from < BATCH_PROBE_ROWS ? to - from : BATCH_PROBE_ROWS;
+    uint32_t n = MIN_OF(to - from, BATCH_PROBE_ROWS);
     for (uint32_t i = 0; i < n; i++)
       probe.hash[i] = masked_hash(s, rows->hash[from + i]);
     uint32_t done = (s->simd ? put_simd : put_plain)(w, rows, &probe, from, n);

@@ -17,7 +17,7 @@
 #include <assert.h>
 
 enum {
-  MIN_BITS = 128,      /* of a shape's slots; narrower states are packed faster than encoded */
+  MIN_BITS = 128,      /* states whose slots have fewer bits are packed faster than encoded */
   MIN_STRIDE = 32,     /* one vector register */
   FIELDS_PER_WORD = 4, /* on average; more would make decoding slow */
   SPARE_FIELDS = 64,
@@ -28,7 +28,7 @@ enum {
 struct field {
   uint64_t mask;      /* over word `word` of the row */
   uint16_t word, out; /* `out`: its word in the encoding */
-  uint8_t shift;      /* its first bit there */
+  uint8_t shift;      /* its first bit in word `out` */
 };
 
 /* The state that was handled last, in both forms. */
@@ -38,8 +38,8 @@ struct latest {
 
 struct codec {
   struct budget *budget;
-  size_t size;    /* of this block, with all tables */
-  uint32_t words; /* of a row, without its length */
+  size_t size;    /* the size of this block, with all tables */
+  uint32_t words; /* the words of a row, without its length */
   uint32_t bits, max_bits;
   uint32_t n_fields, max_fields;
   enum codec_phase phase;
@@ -50,7 +50,7 @@ struct codec {
   uint64_t *covered;      /* the bits of the fields */
   uint64_t *ones, *zeros; /* adjacent: the bits that were 1, and 0, in some observed state */
   uint64_t *tops;         /* over the encoding: the last bit of each field */
-  uint64_t *difference;   /* of the row that is being encoded, where it has one */
+  uint64_t *difference;   /* by word of the row that is being encoded, where it differs */
   /* The fields of word i are by_word[first_field[i]] up to by_word[first_field[i + 1]]. */
   uint16_t *first_field, *by_word;
   uint16_t *pending; /* the fields of the words with a difference */
@@ -77,7 +77,7 @@ struct codec *codec_open(const struct ts_shape *shape, struct budget *budget) {
   assert(ts_stride(shape) <= CODEC_MAX_STRIDE);
   enum { TABLES = 11 };
   const uint32_t declared = declared_bits(shape);
-  const uint32_t bits = declared < 8 * CODEC_MAX_BYTES ? declared : 8 * CODEC_MAX_BYTES;
+  const uint32_t bits = MIN_OF(declared, 8 * CODEC_MAX_BYTES);
   const size_t n = ts_stride(shape) / 8 + 1, fields = FIELDS_PER_WORD * n + SPARE_FIELDS;
   const size_t size = sizeof(struct codec) + n * TABLES * sizeof(uint64_t) +
                       fields * (sizeof(struct field) + sizeof(struct pack_moves)) +
@@ -142,7 +142,7 @@ void codec_force_portable(struct codec *c) {
 void codec_observe(struct codec *c, const uint8_t *row, uint32_t length) {
   assert(length <= 8 * c->words);
   for (uint32_t i = 0; i <= c->words; i++) {
-    const uint64_t word = i < c->words ? pack_load(row + 8 * i) : length;
+    const uint64_t word = i < c->words ? bits_load(row + 8 * i) : length;
     c->ones[i] |= word;
     c->zeros[i] |= ~word;
   }
@@ -225,7 +225,7 @@ bool codec_extend(struct codec *c) {
 /* Word i of an encoded state, which is 0 beyond its end. */
 static inline uint64_t word_of(struct codec_state state, uint32_t i) {
   return 8 * i < state.bytes
-             ? pack_load(state.at + 8 * i) & bits_lowest(8 * (state.bytes - 8 * i))
+             ? bits_load(state.at + 8 * i) & bits_lowest(8 * (state.bytes - 8 * i))
              : 0;
 }
 
@@ -253,10 +253,10 @@ PACK_INLINE bool encode_changes(struct codec *restrict c, const uint8_t *row, ui
   uint64_t lacking = length == c->encoder.row[words] ? 0 : change(c, words, length, &n);
   for (uint32_t from = 0; from < words; from += 64) {
     uint64_t left = differences(row + 8 * from, (const uint8_t *)(c->encoder.row + from),
-                                words - from < 64 ? words - from : 64);
+                                MIN_OF(words - from, 64));
     for (; left != 0; left &= left - 1) {
       const size_t i = from + (uint32_t)__builtin_ctzll(left);
-      lacking |= change(c, i, pack_load(row + 8 * i), &n);
+      lacking |= change(c, i, bits_load(row + 8 * i), &n);
     }
   }
   for (size_t k = 0; k < n; k++) {
@@ -313,7 +313,7 @@ PACK_BMI2 static bool encode_whole(struct codec *restrict c, const uint8_t *rest
   uint64_t lacking = difference[words] & ~c->covered[words];
   for (size_t i = 0; i < words; i++) {
     __asm__ volatile(""); /* vector code does not pay for so few words */
-    difference[i] = pack_load(row + 8 * i) ^ c->reference[i];
+    difference[i] = bits_load(row + 8 * i) ^ c->reference[i];
     lacking |= difference[i] & ~c->covered[i];
   }
   const struct field *f = c->field;

@@ -38,7 +38,7 @@ struct hash {
   struct budget *budget;
   size_t size;
   uint64_t start; /* the seed's contribution, and all constant terms if `fixed` */
-  uint32_t words; /* of the longest row */
+  uint32_t words; /* the words of the longest row */
   bool fixed, native;
   bool ordered; /* components ascend, so mix_parts() visits no word twice */
   struct words_range part[WORDS_PARTS];
@@ -90,7 +90,7 @@ void hash_close(struct hash *h) {
 static inline uint64_t mix_all(const struct hash *h, const uint8_t *row, uint32_t words) {
   uint64_t sum = 0;
   for (uint32_t i = 0; i < words; i++)
-    sum ^= fold(pack_load(row + 8 * i), h->key[i]);
+    sum ^= fold(bits_load(row + 8 * i), h->key[i]);
   return sum;
 }
 
@@ -103,7 +103,7 @@ uint64_t hash_raw(const struct hash *h, const uint8_t *row, uint32_t length) {
 
 static inline uint64_t mix_change(const struct hash *h, const uint8_t *old, const uint8_t *new,
                                   uint32_t i) {
-  uint64_t a = pack_load(old + 8 * (size_t)i), b = pack_load(new + 8 * (size_t)i);
+  uint64_t a = bits_load(old + 8 * (size_t)i), b = bits_load(new + 8 * (size_t)i);
   return fold(a, h->key[i]) ^ fold(b, h->key[i]);
 }
 
@@ -112,8 +112,8 @@ PACK_INLINE uint64_t mix_changes(const struct hash *h, const uint8_t *old, const
                                  uint32_t from, uint32_t to, pack_differences_fn *differences) {
   uint64_t sum = 0;
   for (; from < to; from += 64)
-    for (uint64_t left = differences(old + 8 * (size_t)from, new + 8 * (size_t)from,
-                                     to - from < 64 ? to - from : 64);
+    for (uint64_t left =
+             differences(old + 8 * (size_t)from, new + 8 * (size_t)from, MIN_OF(to - from, 64));
          left != 0; left &= left - 1)
       sum ^= mix_change(h, old, new, from + (uint32_t)__builtin_ctzll(left));
   return sum;
@@ -136,9 +136,8 @@ PACK_INLINE uint64_t mix_parts(const struct hash *h, const uint8_t *old, const u
   uint32_t done = 0;
   for (; changed; changed &= changed - 1) {
     struct words_range part = h->part[__builtin_ctzll(changed)];
-    sum ^= mix_changes(h, old, new, part.from > done ? part.from : done, part.to, differences);
-    if (part.to > done)
-      done = part.to;
+    sum ^= mix_changes(h, old, new, MAX_OF(part.from, done), part.to, differences);
+    done = MAX_OF(done, part.to);
   }
   return sum;
 }
@@ -178,13 +177,12 @@ PACK_BMI2 static void follow_native(struct hash *h, const uint8_t *row) {
   uint8_t *last = (uint8_t *)h->last;
   uint64_t sum = h->last_sum;
   for (uint32_t from = 0; from < h->words; from += 64)
-    for (uint64_t left =
-             pack_differences_native(last + 8 * (size_t)from, row + 8 * (size_t)from,
-                                     h->words - from < 64 ? h->words - from : 64);
+    for (uint64_t left = pack_differences_native(
+             last + 8 * (size_t)from, row + 8 * (size_t)from, MIN_OF(h->words - from, 64));
          left != 0; left &= left - 1) {
       const uint32_t i = from + (uint32_t)__builtin_ctzll(left);
       sum ^= mix_change(h, last, row, i);
-      h->last[i] = pack_load(row + 8 * (size_t)i);
+      h->last[i] = bits_load(row + 8 * (size_t)i);
     }
   h->last_sum = sum;
 }
@@ -213,7 +211,7 @@ static inline __attribute__((always_inline)) void hash_short(const struct hash *
   for (uint32_t i = from; i < batch->n; i++, row += batch->stride) {
     uint64_t sum = fixed ? start : start ^ batch->edge[i].length;
     for (uint32_t k = 0; k < words; k++)
-      sum ^= fold(pack_load(row + 8 * k), key[k]);
+      sum ^= fold(bits_load(row + 8 * k), key[k]);
     raw[i] = sum;
     hash[i] = hash_finish(sum);
   }

@@ -35,10 +35,10 @@ struct pack_narrow { /* a signed slot with fewer bits than its bytes hold */
 
 struct pack {
   struct budget *budget;
-  size_t size;           /* of this block, all tables included */
-  uint32_t stride;       /* of rows */
-  uint32_t words;        /* of the longest row */
-  uint32_t max_bytes;    /* of a row */
+  size_t size;           /* the size of this block, all tables included */
+  uint32_t stride;       /* the stride of rows */
+  uint32_t words;        /* the words of the longest row */
+  uint32_t max_bytes;    /* the largest size of a row */
   uint32_t header;       /* bytes of the length prefix; 0: fixed length */
   uint32_t bitmap_bytes; /* bytes of the bitmap that follows it; 0: dense form */
   uint32_t max_packed;   /* bytes of the longest packed row */
@@ -49,12 +49,6 @@ struct pack {
   struct pack_narrow *narrow; /* [n_narrow], in any order */
   uint32_t *end;              /* [words + 1]: total bits of all earlier words */
 };
-
-static inline uint64_t pack_load(const uint8_t *at) {
-  uint64_t word;
-  memcpy(&word, at, sizeof word);
-  return word;
-}
 
 static inline void pack_store(uint8_t *at, uint64_t word) {
   memcpy(at, &word, sizeof word);
@@ -121,7 +115,7 @@ static inline uint64_t pack_differences_portable(const uint8_t *a, const uint8_t
                                                  uint32_t n) {
   uint64_t bitmap = 0;
   for (uint32_t i = 0; i < n; i++)
-    bitmap |= (uint64_t)(pack_load(a + 8 * i) != pack_load(b + 8 * i)) << i;
+    bitmap |= (uint64_t)(bits_load(a + 8 * i) != bits_load(b + 8 * i)) << i;
   return bitmap;
 }
 
@@ -165,7 +159,7 @@ PACK_BMI2 static inline uint64_t pack_differences_native(const uint8_t *a, const
 PACK_INLINE uint64_t pack_bitmap_range(const uint8_t *row, uint32_t from, uint32_t n) {
   uint64_t bitmap = 0;
   for (uint32_t i = from; i < n; i++)
-    bitmap |= (uint64_t)(pack_load(row + 8 * i) != 0) << i;
+    bitmap |= (uint64_t)(bits_load(row + 8 * i) != 0) << i;
   return bitmap;
 }
 

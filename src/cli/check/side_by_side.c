@@ -44,7 +44,7 @@ struct check {
 
 struct side_by_side {
   struct arena *arena;
-  const struct cluster *cluster; /* or NULL */
+  const struct cluster *cluster; /* may be NULL */
   uint32_t *free_rank;           /* with that: a stack of `free_cores` */
   struct children children;
   struct check *check;
@@ -55,10 +55,10 @@ struct side_by_side {
   uint64_t free_memory;
   struct child **running; /* at most one for each core */
   uint32_t n_running;
-  bool rest_is_alone; /* since a check has been cut off */
+  bool rest_is_alone; /* a check was cut off, so the others run alone */
   double began;
   double held_since; /* the next check has waited to run alone; 0 if it does not */
-  double idle_since; /* for half of the cores; 0 if they are busy */
+  double idle_since; /* since when half of the cores are idle; 0 if they are busy */
 };
 
 struct side_by_side *side_by_side_open(const struct options *o, struct children checks,
@@ -147,7 +147,7 @@ static struct child_share share_of(const struct side_by_side *s, uint32_t i) {
                                 .memory = s->cluster->memory,
                                 .withholds_trails = must_withhold_trails(s, i)};
   return (struct child_share){.cores = s->cores > left ? s->cores / left : 1,
-                              .memory = s->free_memory / bits_min32(left, s->free_cores),
+                              .memory = s->free_memory / MIN_OF(left, s->free_cores),
                               .withholds_trails = must_withhold_trails(s, i)};
 }
 
@@ -282,7 +282,7 @@ bool side_by_side_next(struct side_by_side *s) {
   if (!has_reply && !run_alone(s))
     return false;
   s->next++;
-  s->started = s->started > s->next ? s->started : s->next;
+  s->started = MAX_OF(s->started, s->next);
   return true;
 }
 

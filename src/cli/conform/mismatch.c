@@ -7,6 +7,8 @@
  */
 #include "cli/conform/conform.h"
 
+#include "base/ascii.h"
+
 #include <ctype.h>
 #include <fnmatch.h>
 #include <string.h>
@@ -16,9 +18,9 @@ enum { MAX_TRACED = 200000 }; /* statements and states, in the search for obstac
 /* How well a state shows the mismatch. */
 enum score { NO_SCORE, BEFORE_LINE, AT_LINE, STUCK, HAS_NEAREST };
 
-struct approach {    /* of a control location to the nearest print that fits */
+struct approach {    /* the way from a control location to the nearest print that fits */
   uint32_t distance; /* 1 at the print; 0: there is no silent path */
-  uint32_t print;    /* its statement */
+  uint32_t print;    /* the print's statement */
 };
 
 struct expected {    /* the next line of a file */
@@ -51,8 +53,8 @@ struct explanation {
 /* A hyphen within a name, as in worker-1, is no minus sign. */
 static size_t token_length(const char *line, const char *text) {
   const bool follows_word = text > line && isalnum((unsigned char)text[-1]);
-  size_t n = *text == '-' && isdigit((unsigned char)text[1]) && !follows_word ? 1 : 0;
-  while (isalnum((unsigned char)text[n]) || text[n] == '_' || (unsigned char)text[n] > 127)
+  size_t n = *text == '-' && ascii_is_digit(text[1]) && !follows_word ? 1 : 0;
+  while (ascii_is_name_part(text[n]) || (unsigned char)text[n] > 127)
     n++;
   return n > 0 ? n : 1;
 }
@@ -327,7 +329,7 @@ static void list_unfinished(const struct explanation *e) {
 /* ---- the search ---- */
 
 static void raise_score(struct explanation *e, enum score score) {
-  e->score = score > e->score ? score : e->score;
+  e->score = MAX_OF(score, e->score);
 }
 
 static bool read_line(void *explanation, struct line_cursor *at, const char *text,

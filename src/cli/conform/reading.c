@@ -24,8 +24,8 @@ struct reading {
   uint32_t naming_line;  /* the first that was dropped, and has fields outside any object */
   uint32_t lacking_line, n_lacking; /* records that were dropped, and lack the first field */
   uint32_t hiding_line;  /* the first that was dropped, but would count without its prefix */
-  uint32_t stamped_line; /* likewise, if that is only a timestamp or a container's name */
-  int depth;             /* for fields_find_remains() */
+  uint32_t stamped_line; /* like hiding_line, if the prefix is a timestamp or a container */
+  int depth;             /* open braces, for fields_find_remains() */
   /* Of the current line: */
   struct text plain, trial, key;
 };
@@ -194,7 +194,7 @@ static size_t stamp_length(const char *line) {
   for (size_t before = SIZE_MAX; before != n;) {
     before = n;
     n += strspn(line + n, TIMESTAMP_BYTES);
-    for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+    for (size_t i = 0; i < COUNT_OF(words); i++)
       n += strncmp(line + n, words[i], strlen(words[i])) == 0 ? strlen(words[i]) : 0;
   }
   size_t n_digits = 0;
@@ -249,7 +249,7 @@ static bool take_line(void *reading, const struct input_line *input) {
   const size_t length = strlen(line.text == plain ? input->text : line.text);
   const char *text = lines_select(lines, line.text, strlen(line.text));
   if (text != NULL) {
-    c->longest = length > c->longest ? length : c->longest;
+    c->longest = MAX_OF(length, c->longest);
     c->only_needs_ignored |= lines->latest.needs_ignored;
     return keep_line(r, input, text, key_of(r, line, plain));
   }

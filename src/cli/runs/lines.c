@@ -8,8 +8,8 @@
 enum {
   CACHE_ENTRIES = 4096,
   CACHED_ARGUMENTS = 8,
-  KEPT_BYTES = 1 << 20, /* of unfinished lines, while one run is followed */
-  ENTRY_BYTES = 64,     /* that a set needs beside each text */
+  KEPT_BYTES = 1 << 20, /* memory for unfinished lines, while one run is followed */
+  ENTRY_BYTES = 64,     /* what a set needs beside each text */
   /* An unfinished line may exceed the longest expected one by this many bytes. A model that
    * prints forever without a newline thus has finitely many states. */
   SPARE_BYTES = 4096
@@ -86,7 +86,7 @@ static size_t escape_length(const char *text) {
  * or `cat -v` has spelled out; or 0. */
 static size_t colour_length(const char *text) {
   static const char *const starts[] = {"\xC2\x9B", "#033[", "^[["};
-  for (size_t i = 0; i < sizeof starts / sizeof *starts; i++) {
+  for (size_t i = 0; i < COUNT_OF(starts); i++) {
     size_t n = strlen(starts[i]);
     if (strncmp(text, starts[i], n) != 0)
       continue;

@@ -21,7 +21,7 @@ struct pending {
   uint32_t total;
   struct pending_cell {
     uint32_t n;
-    struct span origin; /* of the stores; the variable's own if there may be several */
+    struct span origin; /* the stores' statement; the variable's span if there may be several */
   } * cell;
 };
 
@@ -36,23 +36,19 @@ struct buffers {
   struct weak *weak;
   struct weak_process *process;
   uint32_t bound;
-  bool is_ordered;                     /* TSO */
-  const bool *empties;                 /* by edge: it commits the whole buffer */
-  bool has_committed;                  /* the edge that is being built */
-  struct pending *at;                  /* by location */
-  struct pending now, largest;         /* within the edge that is being built; anywhere */
-  struct queues *queues;               /* by global */
-  struct ir_variable *order;           /* 1 + the cell of each store, the oldest first */
+  bool is_ordered;             /* TSO */
+  const bool *empties;         /* by edge: it commits the whole buffer */
+  bool has_committed;          /* the edge that is being built */
+  struct pending *at;          /* by location */
+  struct pending now, largest; /* in the edge that is being built; the maximum over all edges */
+  struct queues *queues;       /* by global */
+  struct ir_variable *order;   /* 1 + the cell of each store, the oldest first */
   struct ir_variable *index, *is_full; /* scratch */
   struct ir_variable *had_stores; /* scratch: earlier events left stores; only with claims */
   struct weak_watch watch;        /* without a phase unless liveness is checked */
   uint32_t *offer;                /* by location: that of offer_commit() before it, or 0 */
   struct weak_edges out;
 };
-
-static uint32_t min(uint32_t a, uint32_t b) {
-  return a < b ? a : b;
-}
 
 /* ---- the analysis ---- */
 
@@ -92,10 +88,10 @@ static bool join_now(const struct buffers *b, struct pending *to) {
 
 static void count_store(struct buffers *b, const struct ir_effect *store) {
   const struct ts_range cells = weak_cells(b->weak, store->target);
-  b->now.total = min(b->now.total + 1, b->bound);
+  b->now.total = MIN_OF(b->now.total + 1, b->bound);
   for (uint32_t c = cells.first; c < cells.first + cells.n; c++) {
     add_origin(b->weak, &b->now, c, store->span);
-    b->now.cell[c].n = min(b->now.cell[c].n + 1, b->bound);
+    b->now.cell[c].n = MIN_OF(b->now.cell[c].n + 1, b->bound);
   }
 }
 
@@ -149,7 +145,7 @@ static uint32_t depth_of(const struct buffers *b, const struct pending *pending,
   const struct ts_range cells = weak_cells(b->weak, reference);
   uint32_t depth = 0;
   for (uint32_t c = cells.first; c < cells.first + cells.n; c++)
-    depth = pending->cell[c].n > depth ? pending->cell[c].n : depth;
+    depth = MAX_OF(pending->cell[c].n, depth);
   return depth;
 }
 

@@ -14,10 +14,10 @@
 #include <string.h>
 
 enum {
-  PLACE_COST = 8, /* of testing a marking, for each place */
+  PLACE_COST = 8, /* the cost of testing a marking, for each place */
   STEP_COST = 30,
-  BYTES_PER_COST = 8,      /* of a marking that is copied */
-  MARKED_WORDS = 32 << 10, /* for the markings on which traps are tested */
+  BYTES_PER_COST = 8,      /* bytes of a marking that one unit of cost copies */
+  MARKED_WORDS = 32 << 10, /* room for the markings on which traps are tested */
   SEED = 1
 };
 
@@ -39,12 +39,12 @@ struct net_audit {
   struct arena *arena;
   struct net_audit_counts counts;
   struct guided_walks wide;
-  struct replay replay, other; /* in the net; in a slice or the reduced net */
+  struct replay replay, other; /* a run in the net; one in a slice or the reduced net */
   bool *has_fired;             /* [transition] */
   uint8_t *tests;              /* [transition]: of the marking after it, on walks */
   int64_t *sum;                /* [place] */
   uint64_t *set_tokens;        /* [net_bound.set] */
-  uint64_t *marked;            /* of tested markings, a bit for each place */
+  uint64_t *marked;            /* by tested marking: a bit for each place */
   uint32_t words, n_marked, max_marked;
   uint64_t random;
 };
@@ -57,7 +57,7 @@ struct net_audit *net_audit_open(const struct net_facts *facts, const struct net
   const size_t bytes = sizeof(uint32_t) * net->n_places + 16; /* of any layout */
   const uint32_t words = net->n_places / 64 + 1;
   const uint64_t novel = (uint64_t)2 * NET_SAMPLED_FIRINGS * net->n_transitions;
-  const uint32_t kept = novel < MARKED_WORDS / words ? (uint32_t)novel : MARKED_WORDS / words;
+  const uint32_t kept = (uint32_t)MIN_OF(novel, MARKED_WORDS / words);
   struct net_audit *a = ARENA_NEW(arena, struct net_audit);
   *a =
       (struct net_audit){.facts = facts,
@@ -377,8 +377,7 @@ const char *net_audit_rules(struct net_audit *a, const struct workflow *w,
   struct guided_walks p;
   uint32_t longest = 0;
   for (uint32_t t = 0; t < reduced->net->n_transitions; t++)
-    if (workflow_expand(w, t, NULL) > longest)
-      longest = workflow_expand(w, t, NULL);
+    longest = MAX_OF(longest, workflow_expand(w, t, NULL));
   uint32_t *run = ARENA_ARRAY(reduced->net->arena, longest, uint32_t);
   guided_walks_open(&p, reduced, reduced->net->arena);
   for (const uint64_t end = a->counts.cost + cost; a->counts.cost < end;) {

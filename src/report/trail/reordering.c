@@ -21,7 +21,7 @@ struct statement_run {
 struct delayed_store {
   struct statement_run at;
   uint32_t slot;
-  uint32_t committed;               /* its time; TS_NONE: never, as under release/acquire */
+  uint32_t committed; /* when it was committed; TS_NONE: never, as under release/acquire */
   struct statement_run overtaker;   /* the next statement of its process, if that came first */
   struct statement_run last_missed; /* the last load that got an older value */
 };
@@ -30,7 +30,7 @@ struct delayed_store {
 struct passage {
   uint32_t place, pid, time;
   uint32_t next;     /* the time of the process's next statement, or TS_NONE */
-  uint32_t n_stores; /* so far */
+  uint32_t n_stores; /* the stores so far */
 };
 
 struct follower {
@@ -229,7 +229,7 @@ static enum reordering_rating rate_writer(const struct follower *f, const struct
     enum reordering_rating rating = REORDERING_OVERTAKES;
     if (s->last_missed.time > p->next)
       rating = s->at.time == p->time ? REORDERING_ADJACENT : REORDERING_MISSED;
-    best = rating > best ? rating : best;
+    best = MAX_OF(rating, best);
   }
   return best;
 }
@@ -255,7 +255,7 @@ static const uint8_t *rate_places(const struct follower *f) {
       rating = REORDERING_MISSED;
     if (f->weak->places.at[p->place].kind == TS_AFTER_LOAD)
       rating = rating >= REORDERING_MISSED ? REORDERING_OVERTAKES : REORDERING_PASSED;
-    all[p->place] = rating > all[p->place] ? (uint8_t)rating : all[p->place];
+    all[p->place] = (uint8_t)MAX_OF(rating, all[p->place]);
   }
   return all;
 }

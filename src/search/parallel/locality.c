@@ -32,7 +32,7 @@ static const double EVEN = 1.0 / 3, EVEN_HALF = 1;
 
 struct choice {
   struct team *team;
-  struct partition *partition; /* whose rows are used */
+  struct partition *partition; /* the partition whose rows are used */
   struct ts_batch sample;
   uint32_t *changes; /* by byte; 0 if it never changes or is already selected */
   uint64_t *key;     /* by state of the sample */
@@ -66,7 +66,7 @@ static bool spreads(const struct choice *c, uint32_t from, uint32_t to, double a
   for (uint32_t i = from; i < to; i++) {
     const uint32_t load =
         ++c->load[wire_owner(c->team, c->sample.rows + i * c->sample.stride, 0)];
-    max_load = load > max_load ? load : max_load;
+    max_load = MAX_OF(load, max_load);
   }
   const double mean = (double)(to - from) / n;
   return max_load <=

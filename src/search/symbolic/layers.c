@@ -7,9 +7,9 @@
 #include <string.h>
 
 enum {
-  STEPS_PER_WORK = 24, /* of the loops here, which seldom miss the processor's cache */
+  STEPS_PER_WORK = 24, /* iterations of the loops here, which seldom miss the CPU's cache */
   NODE_STEPS = 4,
-  MAX_EDGES = 1 << 26 /* of a layer */
+  MAX_EDGES = 1 << 26 /* the most edges in a layer */
 };
 
 static uint32_t *reserve_words(struct diagrams *d, struct layer_words *w, uint64_t n) {
@@ -158,7 +158,7 @@ static uint64_t swap_node(struct layers *s, uint32_t bits, const struct dd_edge 
   for (uint32_t i = 0; i < n; i++) {
     at[i] = below->first.at[edge[i].child];
     end[i] = below->first.at[edge[i].child + 1];
-    next = grandchild[at[i]].value < next ? grandchild[at[i]].value : next;
+    next = MIN_OF(grandchild[at[i]].value, next);
   }
   while (next != INT64_MAX) {
     const int32_t value = (int32_t)next;

@@ -122,7 +122,7 @@ bool ranking_should_give_up(const struct racer *x) {
 struct standings {
   const struct racer *favourite, *next;
   const struct racer *forced_winner; /* chosen by a test; or NULL */
-  bool has_cores, has_memory;        /* for spare steps */
+  bool has_cores, has_memory;        /* there are enough of them for spare steps */
   bool is_clearing; /* some racer is leaving, and no step may begin before it has */
 };
 
@@ -205,5 +205,5 @@ uint32_t ranking_count_ready(const struct race *r) {
   s.is_clearing = false; /* which is soon over */
   for (const struct racer *x = r->racer; x < r->racer + RACERS; x++)
     n += x->state != RACER_LEAVING && rank_of(x, &s).class <= RANK_SPARE ? 1 : 0;
-  return n < cores ? n : cores;
+  return MIN_OF(n, cores);
 }

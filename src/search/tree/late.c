@@ -28,7 +28,7 @@ struct conversion {
   uint64_t n, head;       /* the number of states; the first open one */
   uint64_t *mark;         /* bit set: closed ancestors of open states */
   uint8_t *share;         /* [state], or NULL if the strategy uses no shares */
-  struct node_list nodes; /* of the marked and the open states, by state number */
+  struct node_list nodes; /* the nodes of the marked and the open states, by state number */
   uint64_t n_closed;      /* how many of these nodes are closed */
   uint64_t at, rank;      /* `rank` marked states precede state `at` */
   uint8_t *row, *parent;
@@ -76,7 +76,7 @@ static bool marked(const struct conversion *m, uint64_t id) {
 }
 
 static uint8_t saturating_sum(uint32_t a, uint32_t b) {
-  return (uint8_t)(a + b > 255 ? 255 : a + b);
+  return (uint8_t)MIN_OF(a + b, 255);
 }
 
 /* Completes the share of a state outside the tree and passes it to its parent, as cache.c

@@ -24,7 +24,7 @@ struct bits_table {
   uint64_t *word;
   uint64_t bits, lines; /* size of the whole table, in bits and in cache lines */
   uint64_t allocated;   /* lines allocated so far; the rest are allocated on demand */
-  size_t bytes;         /* of the allocated lines */
+  size_t bytes;         /* the size of the allocated lines */
   uint32_t k;           /* bits set for each state */
   /* States stored, and bits set. */
   uint64_t states, ones;
@@ -51,8 +51,8 @@ bool bits_reserve(struct bits_table *, uint64_t lines);
 void bits_usage(const struct bits_table *, double chance, struct store_usage *);
 
 /* Loading gives the table its saved size. */
-void bits_save(const struct bits_table *, struct sink *);
-bool bits_load(struct bits_table *, struct sink *);
+void bits_table_save(const struct bits_table *, struct sink *);
+bool bits_table_load(struct bits_table *, struct sink *);
 
 /* How many bits of a line are set. */
 static inline uint32_t bits_ones(const uint64_t *line) {
@@ -87,11 +87,11 @@ static inline uint64_t bits_mixed(uint64_t hash, uint64_t which) {
  * probability `bits`, or because a stored state has the same hash. */
 static inline double bits_chance(const struct bits_table *t, double bits) {
   double collisions = (double)t->states * t->collision;
-  return 1 - (1 - bits) * (1 - (collisions < 1 ? collisions : 1));
+  return 1 - (1 - bits) * (1 - MIN_OF(collisions, 1));
 }
 
 /* Counts a state about to be stored, and its share of omissions; `bits` as above. */
-static inline void bits_count(struct bits_table *t, double bits) {
+static inline void bits_table_count(struct bits_table *t, double bits) {
   double p = bits_chance(t, bits);
   if (p < 1)
     t->omissions += p / (1 - p);

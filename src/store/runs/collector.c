@@ -13,7 +13,7 @@
 #include <stddef.h>
 
 enum {
-  BYTES_PER_SLOT = 20, /* of the table; a record is longer, so some slots stay empty */
+  BYTES_PER_SLOT = 20, /* bytes for each slot; a record is longer, so some slots stay empty */
   TAG_BITS = 9,
   ALIGNMENT = 8,
   AHEAD = 16 /* items between a prefetch and its use */
@@ -87,7 +87,7 @@ bool collector_add(struct collector *c, const struct entry *entry, uint64_t hash
   const uint32_t offset = (*slot >> TAG_BITS) * ALIGNMENT;
   if (*slot != 0 && offset >= c->written) {
     struct candidate *r = record_at(c, offset);
-    r->revisits = entry->revisits > r->revisits ? entry->revisits : r->revisits;
+    r->revisits = (uint8_t)MAX_OF(entry->revisits, r->revisits);
     if (entry_prefers_link(entry->link, r->link))
       r->link = entry->link;
     return true;

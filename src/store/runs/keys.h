@@ -23,9 +23,7 @@ extern const struct key key_empty; /* the least of all */
 
 /* Eight bytes as a number that has their order. */
 static inline uint64_t key_word(const uint8_t *at) {
-  uint64_t word;
-  memcpy(&word, at, sizeof word);
-  return __builtin_bswap64(word);
+  return __builtin_bswap64(bits_load(at));
 }
 
 /* The number of leading bytes that two keys of one size share. */
@@ -34,7 +32,7 @@ static inline uint32_t key_common(struct key a, struct key b) {
     const uint64_t difference = key_word(a.at + i) ^ key_word(b.at + i);
     if (difference != 0) {
       const uint32_t n = i + (uint32_t)__builtin_clzll(difference) / 8;
-      return n < a.size ? n : a.size;
+      return MIN_OF(n, a.size);
     }
   }
   return a.size;

@@ -18,10 +18,10 @@ struct reader {
     READER_AT_END    /* no key is */
   } lookup;
   uint64_t rank;                  /* in a lookup: the ordinal of the current key */
-  const uint8_t *keys, *data;     /* of the next entry */
-  struct run_position begin, end; /* of the block in `body`; equal if there is none */
+  const uint8_t *keys, *data;     /* where the next entry's key and data begin */
+  struct run_position begin, end; /* delimit the block in `body`; equal if there is none */
   uint32_t key_bytes;
-  struct key last; /* of the block */
+  struct key last; /* the block's last key */
   struct entry_parents parents;
   uint8_t *body;
   uint8_t key[]; /* the current key, the last one, and the body */
@@ -157,7 +157,7 @@ static bool load_by_key(struct run *run, struct key target) {
 /* Passes the keys that change fewer than `bytes` bytes. The current key is then valid only up
  * to those, which next_key() overwrites. */
 static inline void skip_keys(struct reader *r, uint32_t bytes) {
-  const uint32_t limit = bits_min32(bytes, 0x7F); /* their varints are single bytes */
+  const uint32_t limit = MIN_OF(bytes, 0x7F); /* their varints are single bytes */
   const uint8_t *at = r->keys;
   uint64_t rank = r->rank;
   for (; *at - 1u < limit; rank++)

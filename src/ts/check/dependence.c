@@ -28,11 +28,11 @@ static const double MAX_CPU_SECONDS = 2, MAX_REAL_SECONDS = 10;
 enum {
   WORK_PER_LENGTH = 1 << 18,
   WORK_PER_WALK = 64,
-  BYTES_PER_WORK = 4096, /* of the memory, which each step marks and rewinds */
-  MAX_STEPS = 256,       /* of an atomic sequence whose path is fired alone */
+  BYTES_PER_WORK = 4096, /* bytes of memory, which each step marks and rewinds */
+  MAX_STEPS = 256,       /* the longest atomic sequence whose path is fired alone */
   BUSY_WALKS = 8,
-  TRIAL_LENGTH = 128,   /* of the walks whose C statements are counted */
-  MAX_GROWTH = 64 << 20 /* of the process: a reset loses the heap blocks of a walk */
+  TRIAL_LENGTH = 128,   /* the length of the walks whose C statements are counted */
+  MAX_GROWTH = 64 << 20 /* bounds the process's growth: a reset loses a walk's heap blocks */
 };
 static const uint32_t walk_lengths[] = {16, TRIAL_LENGTH, 2048, 8192, UINT32_MAX, UINT32_MAX};
 
@@ -45,7 +45,7 @@ struct walker {
   uint32_t *last_choice; /* by action: the highest that has existed in any state */
   struct inside inside;
   uint32_t length;
-  struct ts_edge edge; /* to `next` */
+  struct ts_edge edge; /* leads to `next` */
   uint64_t random;
   uint64_t favourites;       /* the seed of the actions' ranks in this walk */
   uint64_t bias;             /* the weight of those ranks against chance */
@@ -184,7 +184,7 @@ static bool has_wrong_state(const struct walker *w) {
   uint32_t fault = TS_NONE;
   w->memory->history = 0;
   for (uint32_t i = 0; i < shape->n_atoms; i += 64)
-    code->letter(w->ts, w->state, w->length, i, bits_min32(64, shape->n_atoms - i), &fault);
+    code->letter(w->ts, w->state, w->length, i, MIN_OF(64, shape->n_atoms - i), &fault);
   return code->violated(w->ts, w->state, w->length, 0, &fault) < shape->n_properties &&
          (fault == TS_NONE ? w->task->is_error_free : is_error(w, fault));
 }
@@ -221,7 +221,7 @@ static void choose_favourites(struct walker *w, bool is_busy, bool is_uniform) {
   static const uint64_t biases[] = {0, 1, 4, 1024};
   w->favourites = bits_next_random(&w->random);
   if (is_busy && w->n_busy > 0)
-    w->favourites = w->busy[w->favourites % bits_min32(w->n_busy, BUSY_WALKS)];
+    w->favourites = w->busy[w->favourites % MIN_OF(w->n_busy, BUSY_WALKS)];
   w->bias = is_uniform ? 0 : biases[w->favourites >> 62];
 }
 
@@ -230,7 +230,7 @@ static void note_busy(struct walker *w, double statements_per_step) {
     return;
   if (0.75 * statements_per_step > w->most_busy)
     w->n_busy = 0;
-  w->most_busy = statements_per_step > w->most_busy ? statements_per_step : w->most_busy;
+  w->most_busy = MAX_OF(statements_per_step, w->most_busy);
   w->busy[w->n_busy++ % BUSY_WALKS] = w->favourites;
 }
 
@@ -257,7 +257,7 @@ static void walk(struct walker *w, uint32_t max_length, uint64_t max_work) {
 
 static void walk_all(struct walker *w) {
   const uint64_t max_memory = machine_own_memory() + MAX_GROWTH;
-  const size_t n_lengths = sizeof walk_lengths / sizeof *walk_lengths;
+  const size_t n_lengths = COUNT_OF(walk_lengths);
   for (size_t i = 0; i < n_lengths; i++) {
     const uint64_t end = w->work + WORK_PER_LENGTH;
     for (uint32_t n = 1; w->work < end && !is_over(w); n++) {

@@ -36,7 +36,7 @@ struct persistence {
   struct fingerprints visits; /* by state and set */
   struct fingerprints uses;   /* by action and set */
   uint8_t *queue;
-  uint64_t head, tail, capacity; /* in entries */
+  uint64_t head, tail, capacity; /* counted in entries */
   struct entry *current;
   uint64_t credit;
   uint32_t test; /* the number of this test */
@@ -173,7 +173,7 @@ struct persistence_result persistence_test(struct persistence *p,
     result->states++;
     work = task->poll->work - began;
   }
-  p->credit -= work < p->credit ? work : p->credit;
+  p->credit -= MIN_OF(work, p->credit);
   result->is_bounded |= p->head < p->tail || result->has_failed;
   return *result;
 }

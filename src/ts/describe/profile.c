@@ -28,8 +28,8 @@ enum {
   MAX_GAP = 512, /* a sample costs about as much as five states */
   RAMP = 256,    /* the gap grows by one after this many states of up to WIDE slots */
   WIDE = 128,
-  DENSE = 1 << 18,    /* on request, all states are sampled until this many slots are read */
-  BUDGET_PART = 64,   /* of the free memory, at most, unless the profile was asked for */
+  DENSE = 1 << 18,  /* on request, all states are sampled until this many slots are read */
+  BUDGET_PART = 64, /* the most it takes of the free memory, unless the profile was asked for */
   MAX_WORK = 1 << 22, /* actions that are examined in search of counters */
   WALK_PART = 64, /* the random walk takes a step for this many states, within these bounds: */
   MIN_WALK = 2000,
@@ -38,14 +38,14 @@ enum {
   WALK_ROWS = 32,
   WALK_GAP = 7, /* steps between two states that it looks at */
   MAX_TICKS = 16,
-  MANY_VALUES = 100, /* or a sixteenth of its span: a growing counter, not a set of bits */
+  MANY_VALUES = 100, /* so many, or 1/16 of the span, show a counter and not a set of bits */
   FEW_VALUES = 10    /* show no trend */
 };
 
 /* One instance of a row. */
 struct part {
   const struct ts_variable *variable;
-  const struct ts_channel *channel; /* or NULL */
+  const struct ts_channel *channel; /* may be NULL */
   uint32_t row;
 };
 
@@ -57,9 +57,9 @@ struct tally {
   uint32_t *hash, n; /* ascending; NULL: the bitmap is used */
   uint64_t bitmap[4];
   struct snapshot earlier[2];    /* the older first */
-  bool is_walked;                /* the random walk watches it, and finds */
-  int64_t low, high;             /* this range, */
-  uint32_t records, last_record; /* which it has extended so often, and last in this step */
+  bool is_walked;                /* the random walk watches it */
+  int64_t low, high;             /* the range that the random walk has found */
+  uint32_t records, last_record; /* how often the walk has extended it; its last such step */
 };
 
 struct profile {
@@ -70,12 +70,12 @@ struct profile {
   bool is_dense;
   uint64_t samples, states, next_snapshot;
   uint32_t n_parts, n_rows;
-  uint32_t steps, ticks; /* of the random walk */
+  uint32_t steps, ticks; /* count the random walk's progress */
   struct part *part;
   struct tally *tally;
   struct profile_row *row, *ranked;
   uint32_t *sketches;
-  struct midway *midway; /* or NULL */
+  struct midway *midway; /* may be NULL */
 };
 
 /* ---- rows ---- */
@@ -215,7 +215,7 @@ uint64_t profile_states(struct profile *p) {
 uint64_t profile_gap(const struct profile *p, uint64_t states) {
   const uint64_t dense = p->is_dense ? DENSE / (p->shape->n_slots + 8) : 0;
   const uint64_t ramp = states < dense ? 0 : states * (1 + p->shape->n_slots / WIDE) / RAMP;
-  const uint64_t mean = ramp < MAX_GAP ? ramp : MAX_GAP;
+  const uint64_t mean = MIN_OF(ramp, MAX_GAP);
   return 1 + mean / 2 + (states * UINT64_C(0x9E3779B97F4A7C15) >> 40) % (mean + 1);
 }
 
@@ -259,8 +259,8 @@ static void add_part(struct profile *p, const struct part *part, const uint8_t *
   struct tally *t = &p->tally[part->row];
   for (uint32_t i = v->first_slot; i < v->first_slot + v->n_slots; i++) {
     const int64_t value = ts_value(&slot[i], state);
-    row->low = value < row->low ? value : row->low;
-    row->high = value > row->high ? value : row->high;
+    row->low = MIN_OF(value, row->low);
+    row->high = MAX_OF(value, row->high);
     row->has_names &= value >= 0 && value <= UINT8_MAX;
     if (row->has_names)
       bits_set(row->named, (uint64_t)value);
@@ -328,7 +328,7 @@ static int32_t tick(void *ticks) {
 static void walk(struct profile *p, const struct ts *ts, struct list *next, uint8_t *state) {
   const uint64_t share = p->states / WALK_PART;
   const uint64_t affordable = MAX_WALK_GUARDS / (p->shape->n_actions + UINT64_C(1));
-  const uint64_t most = affordable < MAX_WALK ? affordable : MAX_WALK;
+  const uint64_t most = MIN_OF(affordable, MAX_WALK);
   if (most < MIN_WALK)
     return;
   struct ts_batch *batch = &next->batch;
@@ -487,7 +487,7 @@ struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
     const uint64_t most =
         row.kind == PROFILE_VARIABLE ? snapshot_of(p, i).span : p->samples * row.instances;
     row.values = count_values(&p->tally[i]);
-    row.values = row.values < most ? row.values : most;
+    row.values = MIN_OF(row.values, most);
     row.is_estimate = p->tally[i].n == SKETCH;
     row.trend = trend_of(p, i);
     row.has_names = has_only_names(&row);

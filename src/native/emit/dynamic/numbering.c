@@ -3,7 +3,7 @@
 #include "native/emit/dynamic/step.h"
 
 enum {
-  STACK_BYTES = 1 << 20, /* for states that are not stored */
+  STACK_BYTES = 1 << 20, /* memory for states that are not stored */
   MIN_HELD = 64,
   MAX_HELD = 4096,
   MIN_JOINED = 16, /* entries in the table of join.inc */
@@ -12,7 +12,7 @@ enum {
 
 static uint32_t held_rows(const struct ts_shape *shape) {
   const uint32_t rows = STACK_BYTES / ts_stride(shape);
-  return rows < MIN_HELD ? MIN_HELD : rows > MAX_HELD ? MAX_HELD : rows;
+  return rows < MIN_HELD ? MIN_HELD : MIN_OF(MAX_HELD, rows);
 }
 
 /* An entry takes at most 32 bytes besides its row. */
