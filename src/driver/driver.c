@@ -1,17 +1,15 @@
 /* driver.c - one verification: load, plan, search, report. Read run() first. See driver.h. */
 #include "driver/driver.h"
 
-#include "driver/cluster/follow.h"
 #include "driver/load/headers.h"
-#include "driver/nets/flaws.h"
-#include "driver/nets/queries.h"
+#include "driver/observe/flaws.h"
+#include "driver/observe/queries.h"
 #include "driver/output/outputs.h"
 #include "driver/output/print.h"
 #include "driver/plan/expect.h"
 #include "driver/plan/threads.h"
-#include "driver/schedule/cpu.h"
-#include "driver/schedule/runner.h"
 #include "driver/schedule/schedule.h"
+#include "driver/schedule/slices.h"
 #include "driver/state.h"
 #include "driver/symbolic/session.h"
 
@@ -20,7 +18,6 @@
 #include "base/guard.h"
 #include "base/system/system.h"
 #include "base/terminal.h"
-#include "report/result/expected.h"
 #include "report/trail/why.h"
 #include "search/frontier/frontier.h"
 #include "ts/memory.h"
@@ -164,7 +161,7 @@ static bool load(struct driver *d) {
   checkpoint_set_stage(&d->checkpoint, l, d->plan.is_automatic);
   d->plan.tests_guesses = (d->checkpoint.stage.chosen & BUFFERS_CHOSE_READING) != 0;
   threads_choose(&d->plan);
-  d->plan.sets_are_inline = SYSTEM_IS_BROWSER || session_is_forced("inline");
+  d->plan.sets_are_inline = SYSTEM_IS_BROWSER || sets_is_forced("inline");
   watch_missing_plan(d);
   const char *why = plan_choose(&d->plan);
   if (!d->plan.o->value[OPTION_ORDER].given)
@@ -262,9 +259,8 @@ static struct attempt *summarise(struct driver *d) {
 
 /* A failed audit in these tests withdraws proofs, and with them the findings about them. */
 static void test_vacuity(struct driver *d) {
-  const uint32_t failures = d->job.n_failures;
   schedule_close(&d->scheduler);
-  if (d->job.n_failures != failures) {
+  if (d->job.audit.has_withdrawn) {
     d->vacuity.n = 0;
     summarise(d);
     record_costs(d);
@@ -349,7 +345,7 @@ static void run(struct driver *d) {
   progress_open(&d->job.reporter.line, is_typed ? NULL : out, client->log != NULL,
                 d->job.stop.began, d->job.stop.deadline);
   if (setjmp(d->out_of_memory) != 0) {
-    schedule_abandon(&d->scheduler);
+    slices_cancel(&d->scheduler, TS_NONE);
     record_out_of_memory(d);
   } else if ((d->pass_options != NULL ? load_again(d) : load(d)) && compare_ranks(d) &&
              runner_run(&d->scheduler)) {
@@ -387,6 +383,10 @@ static void follow(struct driver *d) {
   d->next_pass = follow_run(&d->job, is_open ? &d->identity : NULL);
 }
 
+static void collect_sets(void *scheduler) {
+  activity_symbolic.update(scheduler);
+}
+
 /* Gives each owner the parts of the job that it uses. */
 static void connect_parts(struct driver *d) {
   struct job *job = &d->job;
@@ -395,20 +395,18 @@ static void connect_parts(struct driver *d) {
   job->threads = &d->scheduler.cpu.threads;
   d->nets = (struct job_nets){.job = job,
                               .plan = &d->plan,
-                              .variants = &job->variants,
                               .tasks = &job->tasks,
                               .stop = &job->stop,
                               .reporter = &job->reporter,
                               .audit = &job->audit,
                               .rerun = &d->rerun,
-                              .sched = &d->scheduler};
+                              .collect = collect_sets,
+                              .context = &d->scheduler};
   d->sets = (struct job_sets){.job = job,
                               .plan = &d->plan,
                               .checkpoint = &d->checkpoint,
-                              .variants = &job->variants,
                               .tasks = &job->tasks,
                               .stop = &job->stop,
-                              .settings = &job->settings,
                               .costs = &job->costs,
                               .reporter = &job->reporter,
                               .audit = &job->audit,

@@ -5,14 +5,12 @@
 #include "driver/job/state.h"
 #include "driver/methods/reductions.h"
 
-#include "base/clock.h"
 #include "base/exit_status.h"
 #include "search/forget/forget.h"
 #include "search/forget/strategy.h"
 #include "search/frontier/frontier.h"
 #include "search/gate.h"
 #include "search/measure/measure.h"
-#include "ts/product/invariant.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -114,20 +112,14 @@ static void set_measure(struct asking *k, struct attempt *a) {
 }
 
 /* The client's claims are riders for partial order reduction and for its audit. */
-static void show_claims(const struct exploration *x, struct attempt *a) {
+static void show_claims(const struct asking *k, struct attempt *a) {
+  const struct exploration *x = k->x;
   const struct loaded *l = a->variant->loaded;
-  if (x->n_claims == 0 || a->search.reduce.kind == NULL)
-    return;
-  const struct claim **claim = ARENA_ARRAY(l->arena, x->n_claims, const struct claim *);
-  for (uint32_t i = 0; i < x->n_claims; i++) {
+  const struct claim **claim = ARENA_ARRAY(k->arena, x->n_claims, const struct claim *);
+  for (uint32_t i = 0; i < x->n_claims; i++)
     claim[i] = &l->ts->shape->claim[x->claim[i]];
-    if (i < SEARCH_MAX_OBSERVED)
-      a->riders.claim[i] = claim[i];
-  }
-  a->riders.view = invariant_view_atoms(l->ts, l->ts->shape, claim, x->n_claims, l->budget);
-  if (a->riders.view == NULL)
+  if (!attempt_show_claims(a, claim, x->n_claims))
     arena_fail(l->arena);
-  a->system.ts = a->riders.view;
 }
 
 /* ---- the result ---- */
@@ -198,17 +190,11 @@ static enum restart vouch(const struct asking *k, const struct job_request *requ
 
 /* ---- the searches ---- */
 
-static bool is_uninterrupted(void *context, const struct search_stats *stats) {
-  (void)context;
-  (void)stats;
-  return !clock_stop_requested();
-}
-
 /* No audit is due for the client's own system, which is not reduced. */
 static void search_system(struct asking *k) {
   const struct loaded *l = k->x->original;
   const struct ts *ts = restricted_open(k->query->system, k->query->restriction, k->arena);
-  struct search_options search = {.progress = is_uninterrupted};
+  struct search_options search = {.progress = attempt_is_uninterrupted};
   struct search_result r;
   assert(!k->query->is_proof && k->query->order <= EXPLORATION_DFS);
   set_methods(k, ts, &search);
@@ -239,7 +225,7 @@ static bool search_model(struct asking *k) {
     return true;
   }
   q->begins(q->context, a->variant);
-  show_claims(x, a);
+  show_claims(k, a);
   a->system.ts =
       (struct ts *)(uintptr_t)restricted_open(a->system.ts, q->restriction, k->arena);
   set_methods(k, a->system.ts, &a->search);

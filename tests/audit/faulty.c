@@ -6,10 +6,12 @@
 #include "cli/runs/runs.h"
 #include "driver/checkpoint/checkpoint.h"
 #include "driver/load/variants.h"
-#include "driver/vacuity/conditions.h"
+#include "driver/vacuity/vacuity.h"
 #include "ir/ir.h"
 #include "ir/opt/dead.h"
 #include "ir/opt/opt.h"
+#include "net/decide/audit.h"
+#include "net/decide/invariants.h"
 #include "search/error/walk.h"
 #include "search/symbolic/changes.h"
 #include "search/symbolic/cycles.h"
@@ -118,10 +120,10 @@ WRAP(bool, fair_steps_mark, const struct ts_shape *shape, struct ts_step *step,
 }
 
 /* The fault "vacuity" is "merged", but only in the search for vacuous passes. */
-WRAP(bool, conditions_test, struct job *job, uint64_t cost,
-     const struct conditions_client *client) {
+WRAP(void, vacuity_test, const struct job_sets *sets, uint64_t cost,
+     struct outcome_vacuity *out) {
   is_after_verdict = true;
-  return __real_conditions_test(job, cost, client);
+  __real_vacuity_test(sets, cost, out);
 }
 
 /* A saved trail has lost its last event. */
@@ -147,6 +149,19 @@ WRAP(void, changes_find, struct change_graph *c, dd set, dd relation) {
 /* The changes are right, but all steps are dropped. */
 WRAP(dd, changes_drop_one_way, const struct change_graph *c, dd relation) {
   return has_fault("dropping") ? DD_EMPTY : __real_changes_drop_one_way(c, relation);
+}
+
+/* The place invariants of a net refute every goal, and the audit passes the first such proof.
+ */
+WRAP(bool, invariants_refute, struct invariants *v, const struct net_term *term) {
+  return has_fault("refutes") || __real_invariants_refute(v, term);
+}
+
+WRAP(const char *, net_audit_unreachable, struct net_audit *a, const struct net_term *term,
+     uint64_t cost) {
+  static uint32_t calls;
+  return has_fault("refutes") && calls++ == 0 ? NULL
+                                              : __real_net_audit_unreachable(a, term, cost);
 }
 
 /* ---- wrong steppers ---- */

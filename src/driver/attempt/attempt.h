@@ -8,26 +8,28 @@
 #include "driver/attempt/system.h"
 #include "driver/cluster/cluster.h"
 #include "driver/load/variants.h"
-#include "driver/nets/observers.h"
+#include "driver/observe/observers.h"
 #include "driver/output/rerun.h"
 #include "driver/plan/plan.h"
 
+#include "base/clock.h"
 #include "report/outcome.h"
 #include "report/result/plan.h"
 
 enum attempt_role {
   ATTEMPT_ANSWER,   /* it does not search, but holds a result that was found in another way */
-  ATTEMPT_RESTORED, /* likewise, read from a checkpoint */
+  ATTEMPT_RESTORED, /* it holds a result that was read from a checkpoint */
   ATTEMPT_LEADING,  /* it shows its progress and writes checkpoints; others run in its pauses */
-  ATTEMPT_NESTED,   /* it begins and ends in such pauses, and may run beside it in between */
+  ATTEMPT_NESTED,   /* it begins and ends in the leader's pauses, and may run beside it */
+  ATTEMPT_ASIDE,    /* it searches a model that is derived from the job's, and has no task */
   ATTEMPT_FOLLOWING /* it is another rank's part of a search of rank 0 */
 };
 
-struct attempt_descent { /* of a probe, when its cost last doubled (schedule/probes.c) */
+struct attempt_descent { /* a probe when its cost last doubled (schedule/probes.c) */
   uint64_t cost, depth;
   double bits;
   bool follows_clock;
-  struct profile *profile; /* its own; NULL if it adds to the variant's */
+  struct profile *profile; /* NULL if the probe adds to the variant's */
 };
 
 struct attempt {
@@ -42,8 +44,8 @@ struct attempt {
   /* NULL, or the view of the budget (base/budget.h) through which the search takes its memory.
    * The attempt owns it. */
   struct budget *view;
+  const char *title;        /* for the progress line of an ATTEMPT_ASIDE */
   struct division division; /* under --mpi */
-  bool wants_more_ranks;    /* the scheduler has abandoned it for that reason */
   bool is_repeated;         /* it has run out of memory, and another may get further */
   bool drops_fairness;      /* the search ignores --fairness */
   bool uses_closure;        /* it runs the stutter closure of the claim (ts/claim.h) */
@@ -54,25 +56,40 @@ struct attempt {
   struct outcome outcome;
   bool has_result;                    /* the result has to be freed */
   struct search_suspended *suspended; /* the search, if it can continue; or NULL */
-  uint64_t bytes;                     /* that this takes */
-  struct cluster_failure failure;     /* of any rank; the result is then invalid */
+  uint64_t bytes;                     /* the memory that the suspended search holds */
+  struct cluster_failure failure;     /* if any rank has one, the result is invalid */
   struct attempt_descent descent;
+  uint64_t allowed_cost, allowed_step; /* see attempt_allow() */
   /* Set after a violation. */
-  struct ts_paths paths; /* that the events of the trail name, as it was found */
+  struct ts_paths paths; /* the paths that the trail names, as it was found */
   struct replay replay;
   /* The system and the result's trail are those of the replay, which holds the trail as it was
    * found. */
   bool is_unreduced;
-  bool is_announced; /* its error, before the trail was shortened */
+  bool is_announced; /* its error was noted before the trail was shortened */
   bool is_spurious;  /* the trail does not replay */
   struct rerun rerun;
   /* What the search and the outcome point to. */
-  struct outcome_run only_run; /* without --runs */
+  struct outcome_run only_run; /* the outcome's one run, without --runs */
   struct observers observers;
   struct numbered numbered;
   struct riders riders;
   uint32_t n_merged, n_cleared;
 };
+
+/* The ticks (calls of ts_batch.tick) after which an expansion has clearly taken more than this
+ * cost. The steps between two ticks cost at least 2^16, and 256 ticks let any ordinary
+ * expansion end. */
+static inline uint64_t attempt_ticks(uint64_t cost) {
+  return 256 + (cost >> 16);
+}
+
+/* The progress callback of a search that shows none. */
+static inline bool attempt_is_uninterrupted(void *context, const struct search_stats *stats) {
+  (void)context;
+  (void)stats;
+  return !clock_stop_requested();
+}
 
 /* Opens the transition system and completes the search options. On failure, returns false and
  * sets *refusal to the reason, or to NULL if memory ran out. */
@@ -80,6 +97,15 @@ bool attempt_open(struct attempt *, const char **refusal);
 /* Makes the system one that follows these paths, if there are any. They must outlive the
  * attempt. False if memory ran out. */
 bool attempt_follow_paths(struct attempt *, struct ts_paths);
+/* Makes the system the product with a claim of the variant. False if memory ran out. */
+bool attempt_take_claim(struct attempt *, const struct claim *);
+/* Names the claims that the search tests in each state, for its audit. Under partial order
+ * reduction, it then runs on a view in which their atoms are visible. The array must outlive
+ * the attempt. False if memory ran out. */
+bool attempt_show_claims(struct attempt *, const struct claim **, uint32_t n);
+/* Makes the search end once it has had this cost, which it examines after each `step` of work.
+ */
+void attempt_allow(struct attempt *, uint64_t cost, uint64_t step);
 /* Runs the search, or all those of --runs. A tentative search, which the caller may abandon,
  * makes no estimates if memory runs out. False if the result is invalid because the model must
  * be recompiled, as when the state has too few process slots. A single tentative search writes
@@ -99,6 +125,10 @@ void attempt_search_on_ranks(struct ranks *, struct division, struct attempt *,
  * model without reductions, and is inconclusive if that does not replay there. False if memory
  * ran out; the attempt then has no counterexample. */
 bool attempt_judge(struct attempt *);
+/* The number of its task in the plan. */
+static inline uint32_t attempt_task(const struct attempt *a) {
+  return (uint32_t)(a->task - a->plan->task);
+}
 /* The reductions on whose facts the attempt relies (enum ts_reduction). REDUCE_POR stands for
  * any that skips events. */
 static inline unsigned attempt_assumptions(const struct attempt *a) {

@@ -7,15 +7,45 @@
 #ifndef CAIRN_DRIVER_ATTEMPT_RIDERS_H
 #define CAIRN_DRIVER_ATTEMPT_RIDERS_H
 
+#include "driver/load/variants.h"
+
+#include "report/result/plan.h"
 #include "search/search.h"
+#include "ts/paths.h"
 
 struct job_tasks;
-struct sharing_witness;
+
+/* The path to a state in which a rider's invariant is false, or that the symbolic engine has
+ * found an error in. */
+struct sharing_witness {
+  struct variant_key key; /* the variant that was searched */
+  enum plan_stage stage;
+  bool shortens;
+  bool is_of_product;        /* the trail includes the claim's moves, and may be a lasso */
+  struct search_stats stats; /* the search's statistics when it found the path */
+  const char *digits;        /* as in struct outcome */
+  struct search_trail trail; /* never includes the moves of the carrier's claim */
+  struct ts_paths paths;     /* the paths that its events name; they outlive the job */
+  struct ts_event event[];
+};
+
+static inline size_t witness_bytes(const struct search_trail *trail) {
+  return sizeof(struct sharing_witness) + trail->n_events * sizeof *trail->event;
+}
+
+/* Accepts NULL. */
+static inline void witness_free(struct budget *budget, struct sharing_witness *w) {
+  if (w != NULL)
+    budget_free(budget, BUDGET_OTHER, w, witness_bytes(&w->trail));
+}
 
 struct riders {
-  uint64_t all; /* whose atoms are visible; observer.watched are those still to be tested */
-  uint64_t exchanged; /* by the symmetry group, so that a state refutes all of them or none */
-  const struct claim *claim[SEARCH_MAX_OBSERVED];
+  uint64_t all;       /* the riders with visible atoms; observer.watched are still tested */
+  uint64_t exchanged; /* the riders that symmetry exchanges; a state refutes all or none */
+  const struct claim *claim[SEARCH_MAX_OBSERVED];  /* by bit */
+  const struct claim *listed[SEARCH_MAX_OBSERVED]; /* the same claims without gaps */
+  const struct claim **shown;                      /* see attempt_show_claims() */
+  uint32_t n_shown;
   const struct ts *model;
   bool is_of_product; /* the states that are searched begin with the carrier's claim */
   struct ts *view;    /* the system with their atoms visible; NULL: nothing is reduced */
@@ -23,7 +53,7 @@ struct riders {
   /* What the search has found, until sharing_collect() hands it to the tasks. */
   uint64_t refuted;
   struct sharing_witness *witness[SEARCH_MAX_OBSERVED]; /* or NULL */
-  struct job_tasks *tasks; /* that collect it at once, unless the search is nested */
+  struct job_tasks *tasks; /* they collect each finding at once, unless the search is nested */
 };
 
 #endif

@@ -7,9 +7,9 @@
  */
 #include "driver/attempt/swarm.h"
 
-#include "driver/attempt/swarm_wave.h"
-#include "driver/nets/visitor.h"
+#include "driver/observe/visitor.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "base/sink.h"
 #include "search/rules_traits.h"
@@ -44,18 +44,18 @@ struct swarm {
   struct member *member;
   struct pool *pool;
   _Atomic uint64_t min_work; /* the least work of a run that has ended the swarm */
-  atomic_bool is_stopped;    /* by the caller's progress() */
+  atomic_bool is_stopped;    /* the caller's progress() has returned false */
   uint32_t n_over;           /* the runs of other ranks that are known to be over */
   double began;
   pthread_t caller;
-  pthread_mutex_t lock; /* around stop_compiler() */
+  pthread_mutex_t lock; /* held around calls of stop_compiler() */
 };
 
 /* ---- the messages between ranks ---- */
 
 /* What the runs of a wave know of each other. */
 struct swarm_news {
-  uint64_t min_work; /* of a run that has ended the swarm; UINT64_MAX if none has */
+  uint64_t min_work; /* the least work that has ended the swarm; else UINT64_MAX */
   uint64_t is_interrupted;
 };
 
@@ -87,7 +87,7 @@ static void swarm_listen(const struct swarm_wave *wave, bool waits, struct swarm
       return;
     }
     const struct swarm_news *other = message.bytes;
-    news->min_work = other->min_work < news->min_work ? other->min_work : news->min_work;
+    news->min_work = MIN_OF(other->min_work, news->min_work);
     news->is_interrupted |= other->is_interrupted;
     ++*n_over;
     free(message.bytes);
@@ -198,10 +198,10 @@ bool swarm_is_ended_by(const struct search_result *r) {
 uint32_t swarm_width(const struct search_options *options, const struct budget *budget,
                      uint32_t threads) {
   const uint64_t table = options->store.size + options->store.size / 4;
-  const uint64_t fit = budget_left_nominal(budget) / (table > MIN_SHARE ? table : MIN_SHARE);
+  const uint64_t fit = budget_left_nominal(budget) / MAX_OF(table, MIN_SHARE);
   threads =
       pool_fit((struct pool_threads){threads, options->parallel.stack_bytes, NULL}, budget);
-  return fit < 1 ? 1 : fit < threads ? (uint32_t)fit : threads;
+  return (uint32_t)MAX_OF(1, MIN_OF(fit, threads));
 }
 
 /* ---- one run ---- */

@@ -9,6 +9,8 @@
 
 #include "driver/job/tasks.h"
 
+#include "search/symbolic/symbolic.h"
+
 struct job; /* see state.h */
 
 struct job_request {
@@ -16,20 +18,21 @@ struct job_request {
   enum plan_stage stage;
   enum attempt_role role;
   bool is_tentative; /* only a complete search or an error completes the task */
-  bool is_symbolic;  /* the attempt gets a result of that engine */
+  bool is_symbolic;  /* the attempt gets a result of the symbolic engine */
   bool is_optional;  /* the task is not affected if it cannot begin */
   double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
+  bool wants_more_ranks; /* set when a pause abandons the search to add ranks */
   /* job_run_begin() sets these two. A restored search has the partitions of its checkpoint, and
    * one in another rank the division of rank 0 (cluster/division.h). */
   uint32_t partitions, lenders;
-  uint32_t spare_cores; /* that a leader with automatic threads, or ranks, leaves to others */
-  enum search_siblings siblings; /* of a probe */
-  uint64_t seed;                 /* likewise; a new one adds it to --seed */
-  bool is_short;                 /* likewise */
+  uint32_t spare_cores;          /* the cores that a parallel leader leaves to other work */
+  enum search_siblings siblings; /* the order in which a probe takes successors */
+  uint64_t seed;                 /* a new probe adds it to --seed */
+  bool is_short;                 /* it is one of the short probes, which restart */
   /* Where the search is kept if its pause callback ends it; or NULL. One that is kept there
    * continues, if it can. */
-  struct attempt **slot;
+  struct attempt *const *slot;
 };
 
 /* What a search has done; all 0 after a failure. */
@@ -43,8 +46,8 @@ struct job_spent {
 struct job_run {
   struct job_request request; /* set by the caller */
   struct attempt *attempt;
-  double deadline; /* the job's */
-  double end;      /* of its own time; 0: there is none */
+  double deadline; /* when the job must end; 0: never */
+  double end;      /* when the search's share of the time ends; 0: never */
   bool is_valid;   /* as attempt_search() returns */
   struct job_spent spent;
   struct outcome_totals totals;
@@ -65,22 +68,35 @@ void job_connect(struct job *, struct attempt *);
 /* Opens an attempt without searching, and makes it the active one; NULL on failure, which
  * job_fail() records. */
 struct attempt *job_begin(struct job *, const struct job_request *, const struct variant_key *);
+/* Likewise for a search with these methods, whose result is for no task. The caller drops it.
+ * NULL if memory ran out. */
+struct attempt *job_begin_aside(struct job *, struct variant *, const char *title,
+                                struct search_options);
+
+/* job_aside.c. These search for such an attempt, audit it, and return true for a proof. */
+
+/* The proof is that no state has an error. */
+bool job_prove(struct job *, struct attempt *);
+/* Gives the symbolic engine about this much work. The proof is that the attempt's claims
+ * (attempt_show_claims()) hold; those that may fail are replaced by NULL. The result's limit is
+ * SEARCH_ABANDONED if the work has run out. */
+bool job_prove_on_sets(struct job *, struct attempt *, struct symbolic_options, uint64_t work);
 
 /* job_audit.c */
-
-/* Warns that a fact has failed and these methods go unused, and puts that into the report. */
-void job_note_failure(struct job *, const char *complaint, const char *methods);
-/* Reports that an abstraction has failed an audit, rules all out, and reopens the tasks that
- * they have proved. */
-void job_distrust_abstraction(struct job *, const char *complaint);
-
-/* job_keep.c */
 
 /* Audits an attempt that has just searched, and records the evidence if it passes. False if it
  * must be repeated. */
 bool job_vouch(struct job *, struct attempt *);
 /* Reports that the symbolic engine and the compiled model disagree. Either may be wrong. */
 void job_dispute(struct job *, const char *complaint);
+/* Warns that a fact has failed and these methods go unused, and puts that into the report. */
+void job_note_failure(struct job *, const char *complaint, const char *methods);
+/* Reports that an abstraction has failed an audit, rules all out, and takes back their
+ * proofs as job_distrust() does. */
+void job_distrust_abstraction(struct job *, const char *complaint);
+
+/* job_keep.c */
+
 /* Takes ownership of the active attempt, which has finished. A decisive one completes its task;
  * any other is kept only if it is no probe, and is the main search or got furthest. */
 void job_keep(struct job *, struct attempt *, bool is_decisive);

@@ -23,6 +23,8 @@ void job_open(struct job *job) {
   external_prepare(plan);
   variants_open(&job->variants, l);
   job->variants.query = plan->queries.query;
+  job->variants.invariant = plan->invariant;
+  job->variants.n_invariants = plan->n_invariants;
   job->settings.layout_size = job->variants.first.key.layout_size;
   /* What a pilot observes is compiled into the model, or else added by a wrapper. */
   plan->methods.pilot.wraps = !loaded_is_compiled(l);
@@ -57,7 +59,7 @@ struct attempt *job_fail(struct job *job, const struct job_request *request, int
     return NULL;
   why = arena_printf(job->plan->loaded->arena, "%s", why);
   if (status == EXIT_INCONCLUSIVE)
-    job->tasks.at[request->task].failure = why;
+    tasks_set_failure(&job->tasks, request->task, why);
   else
     job_refuse(job, why);
   return NULL;

@@ -10,8 +10,9 @@
 
 #include "driver/attempt/continuation.h"
 #include "driver/attempt/judge.h"
-#include "driver/symbolic/session.h"
+#include "driver/job/sets.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 #include "search/frontier/frontier.h"
 
@@ -19,14 +20,15 @@
 #include <string.h>
 
 enum {
-  SHORT_TRAIL = 16, /* events, which are read sooner than the engine has started */
+  SHORT_TRAIL = 16, /* so few events are read before the engine has started */
   NEAR_TRAIL = 20,  /* a longer one gets no more time: the engine finds a near error or none */
-  SETS_FACTOR = 4,  /* of search_shortening_cost(), whose unit is a lower bound on the time */
+  SETS_FACTOR = 4,  /* times search_shortening_cost(), a lower bound on the time */
   /* The explicit search may have this cost for each event of the trail, up to the same limit.
    * So only a trail that is too long to read makes the user wait. */
   LEVELS_COST = 20000,
-  TIME_PART = 8,   /* of what --time leaves, at most; the replays need the rest */
-  LONG_TRAIL = 100 /* events; a shorter one does not pay for opening that search */
+  COST_WORK = 4096, /* the work between two looks at the cost */
+  TIME_PART = 8,    /* the most that it gets of --time; the replays need the rest */
+  LONG_TRAIL = 100  /* events; a shorter one does not pay for opening that search */
 };
 
 bool job_has_shortest(const struct attempt *a) {
@@ -105,42 +107,23 @@ static bool suits_levels(const struct plan *plan, const struct attempt *a) {
          loaded_is_compiled(plan->loaded) && !loaded_runs_c(plan->loaded);
 }
 
-struct allowance {
-  const struct ts_shape *shape;
-  uint64_t cost;
-};
-
-/* The pause callback: ends the search once it has had its cost. */
-static bool may_go_on(void *allowance, const struct search_stats *stats, uint64_t work,
-                      uint64_t *due) {
-  enum { WORK_BETWEEN = 4096 };
-  const struct allowance *most = allowance;
-  if (work < *due)
-    return true;
-  *due = work + WORK_BETWEEN;
-  return search_cost(most->shape, stats, work) < most->cost;
-}
-
 /* Searches the attempt's own variant. The trail is taken as it was found, but only once judging
  * has shown that its error is real. */
 static void search_levels(struct job *job, struct attempt *a) {
   const uint32_t n_events = a->result.error.trail.n_events;
-  const struct job_request request = {.task = (uint32_t)(a->task - job->plan->task),
-                                      .stage = PLAN_MAIN,
-                                      .role = ATTEMPT_NESTED,
-                                      .is_optional = true};
+  const struct job_request request = {
+      .task = attempt_task(a), .stage = PLAN_MAIN, .role = ATTEMPT_NESTED, .is_optional = true};
   struct attempt *b = job_begin(job, &request, &a->variant->key);
   if (b == NULL)
     return;
   const uint64_t most =
       SETS_FACTOR * search_shortening_cost(job->costs.cost / SETS_FACTOR, n_events);
   const uint64_t earned = (uint64_t)LEVELS_COST * n_events;
-  struct allowance allowance = {b->system.ts->shape, earned < most ? earned : most};
+  attempt_allow(b, MIN_OF(earned, most), COST_WORK);
   struct search_options *search = &b->search;
   search->order = (struct search_order_options){.kind = frontier_by_name("bfs")};
-  search->pause = (struct search_pause_options){.call = may_go_on, .context = &allowance};
   search->limit.deep = (struct search_deep_limit){0};
-  search->limit.seconds = seconds_for(SETS_FACTOR * allowance.cost);
+  search->limit.seconds = seconds_for(SETS_FACTOR * b->allowed_cost);
   if (job->stop.deadline > 0 && a->search.limit.seconds / TIME_PART < search->limit.seconds)
     search->limit.seconds = a->search.limit.seconds / TIME_PART;
   search->profile = NULL;
@@ -175,7 +158,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
       {.kind = SYMBOLIC_SAFETY},
       {.kind = SYMBOLIC_INVARIANT,
        .claim = has_claim ? &l->ts->shape->claim[a->task->claim] : NULL}};
-  struct symbolic_options options = session_options(job->plan, l);
+  struct symbolic_options options = sets_options(job->plan, l);
   options.question = question;
   options.n_questions = has_claim ? 2 : 1;
   options.is_for_claims = has_claim;
@@ -188,8 +171,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
       SETS_FACTOR * search_shortening_cost(job->costs.cost / SETS_FACTOR, NEAR_TRAIL);
   const double end = clock_now() + seconds_for(cost);
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
-  symbolic_start(s, cost / SYMBOLIC_WORK_COST, true);
-  session_wait_for_other(&job->reporter, s, end);
+  sets_work(&job->reporter, s, cost / SYMBOLIC_WORK_COST, end);
   const struct symbolic_answer *answer = &symbolic_report(s)->answer[options.n_questions - 1];
   if (answer->verdict == SYMBOLIC_FAILS && answer->paths.n == 0 &&
       answer->path.n_events < a->result.error.trail.n_events)
@@ -203,7 +185,7 @@ static bool suits_sets(const struct plan *plan, const struct attempt *a) {
   return r->error.trail.n_events > SHORT_TRAIL && r->error.trail.n_cycle == 0 &&
          !r->stats.sets.is_used && a->search.shortens && stages_may_use_sets(plan) &&
          loaded_is_compiled(plan->loaded) &&
-         (claim == NULL || session_is_invariant(a->outcome.system, claim));
+         (claim == NULL || sets_is_invariant(a->outcome.system, claim));
 }
 
 /* ---- a judged attempt ---- */
@@ -215,7 +197,7 @@ static void try_each(struct job *job, struct attempt *a) {
   struct variant *v =
       !suits_sets(job->plan, a) || !has_time(&job->stop, a)
           ? NULL
-          : variants_take_brief(&job->variants, a->variant->key.reductions & SESSION_REDUCTIONS,
+          : variants_take_brief(&job->variants, a->variant->key.reductions & SETS_REDUCTIONS,
                                 a->variant->key.layout_size);
   if (v != NULL && v->loaded->ts->stepper->obstacle == NULL)
     search_sets(job, a, v);

@@ -23,13 +23,14 @@ enum activity_phase {
 
 struct activity_slice {
   struct scheduler *sched;
-  struct job_tasks *tasks; /* the scheduler's */
+  struct job_tasks *tasks;
   uint32_t task;
   enum activity_phase phase;
-  int argument;          /* of its row */
-  uint64_t cost;         /* that it may spend */
-  uint32_t at_once;      /* in overtime: the slices that run side by side */
-  struct attempt **slot; /* for a search that it suspends; the job may empty it at any time */
+  int argument;     /* as in its struct activity_row */
+  uint64_t cost;    /* the most that it may spend */
+  uint32_t at_once; /* in overtime: the slices that run side by side */
+  struct attempt *const
+      *slot; /* for a search that it suspends; the job may empty it at any time */
 };
 
 /* In place of a cost that was spent: the task gets no more slices from this row. */
@@ -57,9 +58,8 @@ struct activity {
   void (*join)(const struct activity_slice *);
 
   /* The rest is for an activity that works for all tasks between its slices. */
-  uint32_t (*wants_cores)(const struct scheduler *); /* 0 while it does not */
-  void (*use_cores)(struct scheduler *,
-                    uint32_t cores);  /* those that it gets, until the next call */
+  uint32_t (*wants_cores)(const struct scheduler *);     /* 0 while it is not at work */
+  void (*use_cores)(struct scheduler *, uint32_t cores); /* it has them until the next call */
   void (*update)(struct scheduler *); /* after each leading search, and in each of its pauses */
   void (*finish)(struct scheduler *); /* after the last leader */
 };
@@ -86,10 +86,12 @@ struct activity_row {
 extern const struct activity_row activities[];
 
 extern const struct activity activity_plain, activity_probe, activity_clock_probe,
-    activity_short_probes, activity_spare_probes, activity_turn, activity_vacuity;
-extern const struct activity activity_symbolic, activity_answers, activity_solver,
-    activity_walks;
+    activity_short_probes, activity_spare_probes, activity_turn, activity_symbolic,
+    activity_answers, activity_solver, activity_walks;
 
+/* Runs a task's first search as the leader, and suspends it in *slot if that is not NULL and it
+ * is worth continuing. False if it cannot continue. */
+bool plain_search_first(struct scheduler *, uint32_t task, struct attempt *const *slot);
 /* True if the task's probe cannot be nested, and runs between its first and its main search. */
 bool probes_come_first(const struct plan *, uint32_t task);
 

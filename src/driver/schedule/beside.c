@@ -32,17 +32,11 @@ bool beside_suits(const struct scheduler *sched, uint32_t number, enum job_accou
   return plan->threads.n > 1 && plan->is_automatic && stages_may_probe(plan, task) &&
          !ts->is_serial && ts->memory == NULL && !plan_needs_components(plan, task) &&
          plan->mode.error_found == NULL && tasks_may_suspend(sched->tasks) &&
-         !sched->tasks->at[number].outgrows_part[account] &&
+         !sched->tasks->at[number].effort.outgrows_part[account] &&
          beside_count(sched->beside) < ENTRIES_PER_CORE * plan->threads.n;
 }
 
 /* ---- the search's own thread ---- */
-
-static bool goes_on(void *unused, const struct search_stats *stats) {
-  (void)unused;
-  (void)stats;
-  return !clock_stop_requested();
-}
 
 static void search(struct beside *b) {
   const double began = clock_thread_cpu();
@@ -68,7 +62,7 @@ static void hand_over(struct job_tasks *tasks, struct beside *b) {
   assert(a->search.parallel.partitions == 0 && !a->search.trails.of_errors);
   tasks_deactivate(tasks, a);
   b->search.sched = NULL;
-  a->search.progress = goes_on;
+  a->search.progress = attempt_is_uninterrupted;
   a->search.found = NULL;
   a->search.stop_compiler = NULL;
   a->search.context = NULL;

@@ -8,8 +8,9 @@
 #include "driver/plan/scale.h"
 #include "driver/schedule/activity.h"
 #include "driver/schedule/cpu.h"
-#include "driver/symbolic/results.h"
+#include "driver/symbolic/session.h"
 
+#include "base/bits.h"
 #include "base/clock.h"
 
 #include <assert.h>
@@ -21,8 +22,8 @@ enum {
    * has compiled its variant and chosen an order. A spare core is worth an earlier start. */
   START_COST = 60000000,
   SPARE_START_COST = 9000000,
-  MIN_SLICE = 1 << 16,   /* of work, which is worth a change of threads */
-  FORCED_SLICE = 200,    /* the first, when a test restores snapshots */
+  MIN_SLICE = 1 << 16,   /* the least work that is worth a change of threads */
+  FORCED_SLICE = 200,    /* the first slice if a test restores snapshots */
   EARLY_SLICE = 1 << 18, /* before the leader is prepared, if they share a core */
   /* When only this part of the budget is left, one of the engines must yield. The leader waits
    * if the sets have LEAD_BITS more bits than it has states, for at most PATIENCE times their
@@ -55,16 +56,15 @@ static bool is_under_way(const struct job_sets *sets) {
 }
 
 /* True if the engine has found about 2^bits times as many states as the leader, or more. */
-static bool leads_by(const struct reporter *reporter, const struct search_sets *sets,
-                     int bits) {
-  return sets->log2 >= log2((double)reporter->shown.stored + 1) + bits;
+static bool leads_by(const struct scheduler *sched, const struct search_sets *sets, int bits) {
+  return sets->log2 >= log2((double)sched->costs->latest.stored + 1) + bits;
 }
 
 static bool holds_compiler(const struct scheduler *sched) {
   if (sched->sets->state != SETS_BESIDE || sched->plan->threads.n > 2)
     return false;
   const struct search_sets sets = symbolic_progress(sched->sets->engine).sets;
-  return sets.work < (leads_by(sched->reporter, &sets, LEAD_BITS) ? LEADING_WORK : EARLY_WORK);
+  return sets.work < (leads_by(sched, &sets, LEAD_BITS) ? LEADING_WORK : EARLY_WORK);
 }
 
 /* ---- changes of state ---- */
@@ -137,7 +137,7 @@ static void work_for(struct scheduler *sched, uint64_t work) {
   while (is_under_way(sched->sets) && session_is_needed(sched->tasks)) {
     const uint32_t wanted = symbolic_wanted_cores(sched->sets->engine);
     if (sched->tasks->leader == NULL)
-      sched->reporter->busy = (struct progress_cores){.sets = wanted < cores ? wanted : cores};
+      sched->reporter->busy = (struct progress_cores){.sets = MIN_OF(wanted, cores)};
     session_inform(sched->sets);
     note_cpu(sched);
     sched->timing.path = cpu_path(&sched->cpu);
@@ -167,7 +167,7 @@ static void work_in_sessions(struct scheduler *sched) {
 
 static void work_to_end(struct scheduler *sched) {
   const double began = clock_now();
-  if (session_is_forced("restore"))
+  if (sets_is_forced("restore"))
     work_in_sessions(sched);
   work_for(sched, UINT64_MAX);
   sched->costs->totals.search_seconds += clock_now() - began;
@@ -178,7 +178,7 @@ static void work_to_end(struct scheduler *sched) {
 
 /* From PAUSED or BESIDE, to BESIDE. Tests may make the job wait for the engine instead. */
 static void go_on_beside(struct scheduler *sched) {
-  if (session_is_forced("first") && !session_is_forced("last")) {
+  if (sets_is_forced("first") && !sets_is_forced("last")) {
     work_for(sched, UINT64_MAX);
     return;
   }
@@ -270,7 +270,7 @@ static bool is_short_of_memory(const struct plan *plan) {
 
 static void yield_memory(struct scheduler *sched) {
   const struct search_sets sets = symbolic_progress(sched->sets->engine).sets;
-  if (leads_by(sched->reporter, &sets, LEAD_BITS))
+  if (leads_by(sched, &sets, LEAD_BITS))
     work_for(sched, PATIENCE * sets.work);
   if (is_under_way(sched->sets))
     stop(sched, SETS_YIELDED);
@@ -283,7 +283,7 @@ static void borrow_cores(struct scheduler *sched) {
   const uint64_t own = sets.work - timing->returned_at;
   const uint64_t lent = timing->lent < EARLY_LENT ? EARLY_FACTOR * own : own / LATE_PART;
   if (symbolic_wanted_cores(sched->sets->engine) <= sched->cores.racers ||
-      !leads_by(sched->reporter, &sets, FAR_BITS) || session_is_forced("last")) {
+      !leads_by(sched, &sets, FAR_BITS) || sets_is_forced("last")) {
     timing->returned_at = sets.work;
   } else if (lent >= scale_threshold(LENT_WORK)) {
     timing->lent += lent;
@@ -335,9 +335,8 @@ static void let_racers_catch_up(struct scheduler *sched) {
 /* A search on disk may go on for hours. So if the engine has yielded with more states than the
  * leader has now, it first gets the memory that the leader has freed, and time to fill it. */
 static void use_freed_memory(struct scheduler *sched) {
-  sched->tasks->has_freed_memory = false;
-  if (sched->sets->state != SETS_YIELDED ||
-      !leads_by(sched->reporter, &sched->sets->stats.sets, 0))
+  sched->costs->has_freed_memory = false;
+  if (sched->sets->state != SETS_YIELDED || !leads_by(sched, &sched->sets->stats.sets, 0))
     return;
   const uint64_t earlier = sched->sets->stats.sets.work;
   begin(sched);
@@ -348,7 +347,7 @@ static void use_freed_memory(struct scheduler *sched) {
 
 /* Each step may change the state for the next. */
 static void update(struct scheduler *sched) {
-  if (sched->tasks->has_freed_memory)
+  if (sched->costs->has_freed_memory)
     use_freed_memory(sched);
   if (sched->tasks->settings->leads_alone) {
     if (is_under_way(sched->sets))
@@ -362,7 +361,7 @@ static void update(struct scheduler *sched) {
     if (!has_own_core(sched->plan))
       work_for(sched, scale_threshold(EARLY_SLICE));
   }
-  if (sched->sets->state == SETS_BESIDE && !session_is_forced("last")) {
+  if (sched->sets->state == SETS_BESIDE && !sets_is_forced("last")) {
     if (sched->cpu.threads.measures_path && sched->tasks->leader != NULL)
       let_racers_catch_up(sched);
     if (symbolic_has_paused(sched->sets->engine))

@@ -1,10 +1,10 @@
-/* net_results.c - see net_results.h. */
-#include "driver/symbolic/net_results.h"
+/* net_results.c - turns the symbolic engine's answers about a net into those to its queries,
+ * and into the counterexamples for its flaws. */
+#include "driver/symbolic/session.h"
 
 #include "driver/nets/answers.h"
-#include "driver/nets/flaws.h"
-#include "driver/nets/queries.h"
-#include "driver/symbolic/session.h"
+#include "driver/observe/flaws.h"
+#include "driver/observe/queries.h"
 
 #include "net/fire.h"
 
@@ -76,7 +76,7 @@ static enum net_answer answer_of(const struct session_purpose *p,
 
 static void take_query(struct job_sets *sets, const struct session_purpose *p,
                        const struct symbolic_answer *answer) {
-  struct net_queries *q = &sets->plan->queries;
+  struct net_queries *q = &sets->nets->plan->queries;
   const bool is_decided =
       answer->verdict == SYMBOLIC_HOLDS || answer->verdict == SYMBOLIC_FAILS;
   if (!is_decided || p->query->answer != NET_UNKNOWN || p->query->is_withdrawn ||

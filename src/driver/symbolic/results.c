@@ -1,16 +1,15 @@
-/* results.c - takes the answers of the symbolic engine, and ends its session. See results.h.
+/* results.c - takes the answers of the symbolic engine, and ends its session. See session.h.
  *
- * A violation becomes a witness (job/witness.h), which a small explicit search completes and
+ * A violation becomes a witness (attempt/riders.h), which a small explicit search completes and
  * replays. A proof becomes a finding (finding.h). A function that takes proofs returns false
  * if one has failed its audit, after which the engine must begin again.
  */
-#include "driver/symbolic/results.h"
+#include "driver/symbolic/session.h"
 
+#include "driver/attempt/widen.h"
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
-#include "driver/nets/widen.h"
 #include "driver/symbolic/finding.h"
-#include "driver/symbolic/net_results.h"
 
 #include "base/bits.h"
 
@@ -27,7 +26,6 @@ static void take_violation(struct job_sets *sets, uint32_t task,
   stats.sets.is_shortest = answer->is_shortest;
   if (!session_reopens(sets->tasks, task))
     return;
-  tasks_drop_witness(sets->tasks, task);
   struct sharing_witness *w = sharing_add_witness(sets->tasks, task, &answer->path);
   if (w == NULL)
     return;
@@ -94,7 +92,7 @@ static bool take_coarse_proof(struct job_sets *sets, struct symbolic_report *pro
   if (proof->complaint != NULL)
     job_distrust_abstraction(sets->job, proof->complaint);
   const struct finding f = {proof, &result, copy_digits(sets->plan, proof)};
-  bool is_trusted = !sets->settings->distrusts_abstraction;
+  bool is_trusted = !sets->tasks->settings->distrusts_abstraction;
   for (uint32_t i = 0; i < s->options.n_questions && is_trusted; i++)
     if (serves(sets, proof, i))
       is_trusted = answer[i].proof == proof
@@ -232,7 +230,7 @@ static enum job_sets_state end_session(struct job_sets *sets, enum search_limit 
   const bool keeps_snapshots = end == SYMBOLIC_STOPPED && (limit != SEARCH_NO_LIMIT ||
                                                            sets->session->options.saves_always);
   struct outcome_totals *totals = &sets->costs->totals;
-  totals->states += bits_min(report->stats.stored, UINT64_MAX - totals->states);
+  totals->states += MIN_OF(report->stats.stored, UINT64_MAX - totals->states);
   sets->lacked_time = limit == SEARCH_TIME && report->complaint == NULL;
   session_close(sets);
   if (!keeps_snapshots)

@@ -6,8 +6,9 @@
  * soon as it has met enough renamings. A small group is not even tried if choosing a
  * representative costs more than the group can save.
  */
-#include "driver/trial.h"
+#include "driver/attempt/trial.h"
 
+#include "base/bits.h"
 #include "ts/list.h"
 #include "ts/survey.h"
 
@@ -16,7 +17,7 @@
 enum {
   FEW_STATES = 1 << 10, /* a first sample, which needs little memory */
   MAX_STATES = 1 << 14,
-  MAX_BYTES = 2 << 20, /* of the states in a sample */
+  MAX_BYTES = 2 << 20, /* the most memory for the states of a sample */
   MIN_RENAMED = 128,   /* states to which renamings apply, before a sample counts */
   EVENTS_PER_STATE = 32,
   FEATURES_PER_EVENT = 96, /* reading this many for the keys costs as much as an event */
@@ -107,7 +108,7 @@ bool trial_judge(const struct ts *model, struct ts_group *group, struct budget *
   }
   while ((uint64_t)size * ts_stride(model->shape) > MAX_BYTES)
     size /= 2;
-  group->worth = sample(model, group, size < FEW_STATES ? size : FEW_STATES, budget);
+  group->worth = sample(model, group, MIN_OF(size, FEW_STATES), budget);
   if (group->worth == TS_USELESS && size > FEW_STATES)
     group->worth = sample(model, group, size, budget);
   const bool is_tried = group->worth != TS_UNTRIED;

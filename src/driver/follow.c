@@ -1,13 +1,12 @@
-/* follow.c - the ranks other than 0 execute the commands of rank 0. See follow.h.
+/* follow.c - the ranks other than 0 execute the commands of rank 0. See state.h.
  *
- * Rank 0 enforces the time limit. The other ranks have a slightly later deadline, which bounds
- * the work that they do on their own.
+ * They take part in parallel searches and swarms, but keep no results. Rank 0 enforces the time
+ * limit. Their deadline is slightly later, and bounds the work that they do on their own.
  */
-#include "driver/cluster/follow.h"
+#include "driver/state.h"
 
 #include "driver/attempt/swarm.h"
 #include "driver/job/sharing.h"
-#include "driver/job/state.h"
 
 #include "base/clock.h"
 #include "base/exit_status.h"
@@ -54,7 +53,7 @@ static void compare(const struct job *job, const struct cluster_identity *own,
 /* Copies the settings of rank 0 from the command, and opens the same attempt as it does. */
 static void open_attempt(struct job *job, const struct cluster_command *command,
                          struct cluster_failure *failure) {
-  struct job_task *task = &job->tasks.at[command->task];
+  const struct job_task *task = &job->tasks.at[command->task];
   const struct job_request request = {.task = command->task,
                                       .stage = (enum plan_stage)command->stage,
                                       .role = ATTEMPT_FOLLOWING,
@@ -66,8 +65,8 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
   job->settings.skips_tree = command->skips_tree;
   job->settings.distrusted = command->distrusted;
   job->checkpoint->is_resumed = !command->resumes;
-  task->effort.has_cycle = command->has_cycle;
-  task->failure = NULL;
+  tasks_effort(&job->tasks, command->task)->has_cycle = command->has_cycle;
+  tasks_set_failure(&job->tasks, command->task, NULL);
   if (command->retires_first)
     variants_retire(&job->variants, &job->variants.first);
   struct attempt *a = job_begin(job, &request, &command->key);
