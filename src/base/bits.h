@@ -9,8 +9,9 @@
 /* The number of elements of an array. */
 #define COUNT_OF(array) (sizeof(array) / sizeof((array)[0]))
 
-/* The minimum and the maximum. Each operand is evaluated once. The result has the type of
- * a + b, so operands of mixed signedness get a warning. If either is a NaN, the result is b. */
+/* The minimum and the maximum. Each operand is evaluated once, and the result is no constant
+ * expression. It has the type of a + b, so operands of mixed signedness get a warning. If
+ * either is a NaN, the result is b. */
 #define MIN_OF(a, b) BITS_BY_TYPE(bits_min, (a) + (b))(a, b)
 #define MAX_OF(a, b) BITS_BY_TYPE(bits_max, (a) + (b))(a, b)
 
@@ -32,14 +33,6 @@ BITS_MIN_MAX(f, float)
 BITS_MIN_MAX(d, double)
 
 #define BITS_WORDS(n) (((n) + 63u) / 64u)
-
-static inline uint64_t bits_min(uint64_t a, uint64_t b) {
-  return a < b ? a : b;
-}
-
-static inline uint32_t bits_min32(uint32_t a, uint32_t b) {
-  return a < b ? a : b;
-}
 
 /* Reads eight bytes at any alignment. */
 static inline uint64_t bits_load(const uint8_t *at) {

@@ -30,7 +30,7 @@ struct suite_cell {
 
 struct suite_label { /* a cell KEY=VALUE */
   const char *key, *value;
-  struct span span; /* of the value */
+  struct span span; /* the value's position */
 };
 
 struct suite_line {

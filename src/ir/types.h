@@ -182,7 +182,7 @@ struct ir_expr {
   bool is_in_macro : 1; /* its span may be that of a whole macro call, or of a whole struct */
   bool is_restored : 1; /* `a ^ b` that stands for the constant variable a (opt/slice.c) */
   bool is_load : 1;     /* a COND that stands for the variable or element c (weak/weak.h) */
-  bool is_capacity : 1; /* a CHECKED whose failure is that of a full buffer (likewise) */
+  bool is_capacity : 1; /* a CHECKED that fails when a store buffer is full */
   union {
     int32_t value;
     uint32_t location;

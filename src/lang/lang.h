@@ -24,7 +24,7 @@ struct ts;
 struct language_options {
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
-  uint32_t n_fixed;              /* the last of them, which the model cannot redefine */
+  uint32_t n_fixed;              /* the last defines, which the model cannot redefine */
   bool needs_defines;            /* it is an error if the model overrides one of the others */
   const char *const *include;    /* directories */
   const char *const *claim_file; /* read after the model */
@@ -38,7 +38,7 @@ struct language_options {
   uint32_t n_claims;
   const char *const *formula; /* LTL formulas of the command line, parsed later */
   uint32_t n_formulas;
-  enum premises_use premises; /* of all formulas */
+  enum premises_use premises; /* applies to all formulas */
   const char *const *goal;    /* the expressions of --reachable, parsed later */
   uint32_t n_goals;
   /* All claims are replaced by those for their conditions (conditions.h). */

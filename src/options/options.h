@@ -178,7 +178,7 @@ enum option_kind {
   OPTION_SECONDS,
   OPTION_CHOICE,
   OPTION_SPEC,   /* a name from method_names.h and an optional suffix, which its user parses */
-  OPTION_SPECS,  /* a comma-separated list of those, repeatable */
+  OPTION_SPECS,  /* a comma-separated list of OPTION_SPEC, repeatable */
   OPTION_METHOD, /* a name from method_names.h, with optional :NUMBER and ,SIZE */
   OPTION_CHOICES /* a comma list, repeatable */
 };

@@ -64,7 +64,7 @@ struct outcome_answer {
 struct outcome_claim {
   const char *name, *description; /* the name is NULL for safety */
   const char *sentence;
-  const char *caveats;    /* the end of that: outcome_print_caveats(); or NULL */
+  const char *caveats;    /* the end of `sentence`: outcome_print_caveats(); or NULL */
   const char *trail_file; /* may be NULL */
   const char *stage;      /* the stage of the automatic plan, or NULL */
   enum outcome_verdict verdict;

@@ -139,7 +139,7 @@ struct worker_clock {
   uint64_t due;              /* the work at which the next pause is due */
   uint64_t ticks;            /* within long expansions */
   double next_checkpoint;
-  enum search_limit ending; /* ends the search once a checkpoint is written, */
+  enum search_limit ending; /* ends the search once a checkpoint is written */
   double ends_by;           /* when `ending` applies even if the order cannot be saved */
   double overdue_at;        /* when worker_is_overdue() turns true; 0 before any limit */
   uint64_t saved_states;    /* at the last checkpoint */

@@ -194,7 +194,7 @@ struct search_walk {
   const struct search_trail *trail;
   /* These are set by search_walk_next(). */
   uint32_t n;                 /* events fired so far */
-  const struct ts_edge *edge; /* the last of them; NULL in the initial state */
+  const struct ts_edge *edge; /* the last event; NULL in the initial state */
   const uint8_t *state;       /* a whole row; invalid if the edge is a model error */
   const uint8_t *before;      /* the state in which the edge was fired */
   uint32_t length, before_length;

@@ -63,7 +63,7 @@ struct search_levels { /* breadth-first only */
   bool back_edges_known; /* the two back-edge counts need numbered states */
   uint64_t begun;        /* always current, while the other members are set by reports */
   uint64_t n, widest, back_edges, longest_back_edge;
-  uint64_t current;      /* the width of the level being expanded, */
+  uint64_t current;      /* the width of the level being expanded */
   uint64_t previous;     /* the width of the level before */
   const uint64_t *width; /* n numbers, owned by the search_result; NULL in progress */
 };

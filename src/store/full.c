@@ -241,7 +241,7 @@ struct chunk { /* the rows that are being put together */
   struct batch_probe probe;
   struct full_worker *worker;
   bool is_encoded;
-  const uint8_t *at[FULL_BATCH]; /* row k in that form, */
+  const uint8_t *at[FULL_BATCH]; /* row k in that form */
   uint32_t bytes[FULL_BATCH];    /* the size of row k */
 };
 

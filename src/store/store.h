@@ -134,7 +134,7 @@ struct store_usage {
   uint32_t set_bits; /* bitstate hashing: bits set per state, out of table_bits; otherwise 0 */
   uint64_t table_bits;
   bool rebuilds;    /* it reconstructs states by firing events */
-  uint64_t refired; /* events fired for that, by all workers */
+  uint64_t refired; /* events fired to reconstruct states, by all workers */
 };
 
 struct store;

@@ -73,7 +73,7 @@ enum { CLAIM_TRIGGER, CLAIM_RESPONSE };
 /* The letters of an infinite run: n positions, of which those from `start` on repeat. */
 struct claim_lasso {
   uint32_t n, start;
-  size_t words; /* of a letter, which may have more than 64 atoms */
+  size_t words; /* the length of a letter, which may have more than 64 atoms */
   const uint64_t *letter;
 };
 
@@ -101,7 +101,7 @@ struct claim {
   const struct claim_edge *edge; /* sorted by source state */
   const uint32_t *first;         /* each state's first edge; n_states + 1 entries */
   uint32_t n_atoms, first_atom;  /* its range of shape->atom; at most 64 atoms */
-  uint32_t n_added_atoms;        /* the last of these, which weak memory has added */
+  uint32_t n_added_atoms;        /* the last atoms, which weak memory has added */
   /* The atoms that it reads only under a condition, like the second one of `i < N && a[i] > 0`.
    * If there are any, a formula's `reads` gives the atoms that it reads in a letter, and a
    * never claim has readings instead. */

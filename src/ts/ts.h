@@ -321,7 +321,7 @@ struct ts_unchecked {
     TS_UNCHECKED_CLAIM,       /* a formula, a never claim or a property process */
     TS_UNCHECKED_ACCEPTANCE,  /* the accepting states of the system's processes */
     TS_UNCHECKED_TRACE,       /* a trace or notrace assertion */
-    TS_UNCHECKED_DETERMINISM, /* that a process which is declared deterministic is so */
+    TS_UNCHECKED_DETERMINISM, /* the determinism of a process that declares it */
     TS_UNCHECKED_START /* the initial state may be another; this concerns every property */
   } kind;
   const char *text; /* names it, for messages */

@@ -25,7 +25,7 @@ struct group_files { /* the files that describe a resource in one version of con
   const char *cache[2];  /* keys of memory.stat */
   const char *inherited; /* the key there for the lowest limit of all levels, or NULL */
   const char *throttle;  /* a second limit, above which the group is slowed down; or NULL */
-  const char *period;    /* of a CPU quota; NULL: it follows the quota in the same file */
+  const char *period;    /* a CPU quota's period; NULL: it follows in the quota's file */
 };
 
 struct resource {

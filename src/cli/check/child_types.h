@@ -81,7 +81,7 @@ struct child {
   uint32_t n_hints;
   bool wants_trail; /* `hooks` are to write CHILD_TRAIL */
   bool lists_inputs;
-  bool is_first;  /* of its command, and alone: no other check has read the standard input */
+  bool is_first;  /* it is its command's first, and alone: nothing has read standard input */
   bool is_served; /* it runs for another rank */
   struct ranks *ranks; /* needed unless `rank` is 0 */
   uint32_t rank; /* the rank that runs it, with one core and its own memory; 0: this process */

@@ -32,7 +32,7 @@ enum fence_need {
   FENCE_FOR_GUESS, /* without it, only a later reading has a counterexample */
   FENCE_FOR_PROOF, /* without it, the check passes only up to a bound */
   FENCE_UNDECIDED, /* without it, the check ends at a limit */
-  FENCE_UNNEEDED   /* it is in the text, and the proof holds without all of these */
+  FENCE_UNNEEDED   /* it is in the text, and the proof holds without all such fences */
 };
 
 struct fence_search {

@@ -42,7 +42,7 @@ static const char tail[] =
     "#ifdef cairn_has_symbols\n"
     "extern char cairn_start[] __asm__(\"__executable_start\"), cairn_end[] "
     "__asm__(\"_end\");\n"
-    "static char cairn_list[COUNT_OF(cairn_symbol) * 32 + "
+    "static char cairn_list[sizeof cairn_symbol / sizeof *cairn_symbol * 32 + "
     "cairn_name_bytes];\n"
     "static FILE *cairn_linked(void) {\n"
     "  FILE *self = NULL;\n"

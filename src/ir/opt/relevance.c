@@ -26,7 +26,7 @@ struct flow {
   uint32_t elements;                /* the elements that it may write */
   const struct ir_process *process; /* the process that executes it */
   const struct ir_expr *target;     /* may be NULL */
-  const struct ir_expr *value;      /* what it reads: an expression, */
+  const struct ir_expr *value;      /* what it reads, or NULL */
   struct node *source;              /* what it reads if `value` is NULL */
 };
 

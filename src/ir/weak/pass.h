@@ -32,7 +32,7 @@ struct weak_edge {
   bool continues_exchange; /* its exchange was a fence at the load, and is none here */
   bool is_fence, is_channel_fence;
   bool needs_empty_buffer;          /* it waits for an empty buffer, in place of a guard */
-  const struct ir_variable *tested; /* only its stores count for that; NULL: all */
+  const struct ir_variable *tested; /* the wait is only for stores to this; NULL: all */
   bool is_set_up;     /* in init, before another process can move: its stores are not delayed */
   bool follows_store; /* its event may have delayed a store */
   uint32_t added_for; /* for an added fence: the `fence_place` of the edges before it; or 0 */

@@ -25,7 +25,7 @@ struct dve_lower {
   struct diag *diag;
   struct ir_model *model;
   struct dve_names *names;
-  const struct dve_channels *channels; /* their syntax, in the order of model->channel */
+  const struct dve_channels *channels; /* the syntax trees, in the order of model->channel */
   const struct ir_process *scope;      /* the process being lowered; NULL: top level */
   uint32_t location; /* the location in which the current expression is evaluated */
   bool initialising; /* variables stand for their initial values */

@@ -16,8 +16,8 @@
 #include "lang/ltl/short_circuit.h"
 
 enum {
-  MAX_CUBES = 1024, /* of a trigger or a response */
-  MAX_PAIRS = 256,  /* of one part of a formula */
+  MAX_CUBES = 1024, /* bounds a trigger or a response */
+  MAX_PAIRS = 256,  /* bounds one part of a formula */
   MAX_LISTED = 5    /* premises that premises_translate() takes */
 };
 
@@ -36,8 +36,8 @@ struct finder {
   struct {
     struct claim *at;
     uint32_t n, capacity;
-  } premises;                  /* whose first_atom is an index in `atoms` */
-  struct premises_atoms atoms; /* of all premises */
+  } premises;                  /* each first_atom is an index in `atoms` */
+  struct premises_atoms atoms; /* the atoms of all premises */
   bool has_trigger;            /* some premise has one that is not `true` */
 };
 

@@ -12,8 +12,8 @@
 
 enum premises_use {                      /* stored in checkpoints */
                     PREMISES_IGNORED,    /* the whole formula is translated */
-                    PREMISES_TRANSLATED, /* likewise, but the claim lists them, for reports and
-                                            for vacuity */
+                    PREMISES_TRANSLATED, /* the same translation, but the claim lists them, for
+                                            reports and for vacuity */
                     PREMISES_AS_PAIRS    /* the search enforces them */
 };
 

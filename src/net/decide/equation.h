@@ -9,7 +9,7 @@
 enum equation_result {
   EQUATION_OPEN,
   EQUATION_BY_INVARIANTS, /* no reachable marking satisfies the term */
-  EQUATION_BY_EQUATION,   /* the same, shown by the state equation */
+  EQUATION_BY_EQUATION,   /* the state equation shows that none does */
   EQUATION_SOLVED         /* the equation has a solution, which need not be a run */
 };
 

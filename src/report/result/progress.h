@@ -35,11 +35,11 @@ struct progress {
   pthread_t thread;
   struct thread_latch closed;
   struct progress_job job;
-  struct search_stats stats, sets;   /* of an explicit search, and of the symbolic engine */
+  struct search_stats stats, sets;   /* an explicit search's; the symbolic engine's */
   struct search_limit_options limit; /* the limits of the explicit search */
   const char *property;              /* what the explicit search checks; or NULL */
   double rate;                       /* events per second, smoothed */
-  double trend_time;                 /* when the number of open states was last compared, */
+  double trend_time;                 /* when the number of open states was last compared */
   uint64_t trend_open;               /* the number of open states at `trend_time` */
   const char *trend; /* how the number of open states had changed; "" at first */
 };

@@ -33,7 +33,7 @@ struct fair {
   struct worker *worker;
   enum search_fairness kind;
   uint32_t n_marks, n_processes;
-  uint32_t words; /* of a set of goals */
+  uint32_t words; /* the length of a set of goals */
   uint8_t *bit;   /* [component of the state vector]: its goal bit, or NO_BIT */
   struct movers *movers;
   uint64_t cached, cached_enabled; /* a state of the region, and the processes enabled in it */

@@ -24,7 +24,7 @@ struct region {
   uint64_t (*goals)(void *goal_context, uint32_t word, uint64_t i, const uint8_t *row,
                     uint32_t length, const struct ts_edge *edge);
   void *goal_context;
-  uint32_t word;          /* of the goals that region_cycle() is collecting */
+  uint32_t word;          /* the word of goals that region_cycle() is collecting */
   const uint8_t *outside; /* [i]: 1 if state i is excluded; or NULL */
   struct rows rows;
   uint8_t *row;

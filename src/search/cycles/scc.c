@@ -64,7 +64,7 @@ struct scc {
   struct worker *worker;
   const struct ts *ts;
   struct frontier_listener listener;
-  uint64_t marks, goals;   /* all of them; without fairness they are the same */
+  uint64_t marks, goals;   /* the full sets; without fairness they are equal */
   struct number_list live; /* refs of the live states */
   struct number_list path; /* numbers of the states on the stack */
   struct root *root;

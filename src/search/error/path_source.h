@@ -32,7 +32,7 @@ struct path_source {
    * root), and writes them unless `event` is NULL. The first one names the initial state.
    * Returns PATH_BROKEN, an internal error, if they cannot be reconstructed. */
   uint64_t (*path)(struct search *, uint64_t number, struct ts_event *event);
-  uint64_t pred;   /* for parent links: the parent of the last answered row, */
+  uint64_t pred;   /* for parent links: the parent of the last answered row */
   uint32_t nth;    /* for parent links: that row's index among the successors of `pred` */
   uint32_t *fresh; /* for parent links: scratch for the indices of new rows */
 };

@@ -39,8 +39,8 @@ struct forget_config {
   struct counters *counters;       /* for FORGET_COUNTS: from the first search */
   uint32_t parameter;              /* for FORGET_ONCE; 0 for the default */
   uint64_t seed;
-  bool marks_candidates; /* in the store (marks.h), instead of listing them, */
-  uint32_t mark_shift;   /* above the method's own bits */
+  bool marks_candidates; /* candidates are marked in the store (marks.h), and not listed */
+  uint32_t mark_shift;   /* the marks' position, above the method's own bits */
   /* for FORGET_ONCE; *frontier is set once the order is open */
   const struct frontier_kind *order;
   struct frontier *const *frontier;

@@ -32,7 +32,7 @@ struct queue {
   uint8_t *read;         /* a position in the first block */
   uint8_t *write, *end;  /* positions in the last block */
   struct disk_file file; /* it has a disk if the queue spills */
-  uint64_t file_read;    /* bytes that have gone on to the first block, */
+  uint64_t file_read;    /* bytes that have gone on to the first block */
   size_t second_read;    /* bytes of the second block that have gone on to the first */
 };
 

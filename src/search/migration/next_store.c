@@ -16,7 +16,7 @@
 
 enum {
   CHECK_SHARE =
-      256, /* the states between two checks take at most this fraction of the budget, */
+      256, /* the states between two checks take at most this fraction of the budget */
   CHECK_STATES = 4096, /* the most states between two checks */
   STATE_OVERHEAD = 16  /* the bytes that a state is assumed to take beside its vector */
 };

@@ -16,7 +16,7 @@
 #include <time.h>
 
 enum {
-  TRIGGER_NEAR = 16,     /* the margin is this fraction of the budget, */
+  TRIGGER_NEAR = 16,     /* the margin is this fraction of the budget */
   TRIGGER_LAST = 64,     /* replaces TRIGGER_NEAR before `sorted` or the first lossy store */
   TRIGGER_MIN_STORE = 8, /* a store below this fraction of the budget does not migrate */
   TRIGGER_COPY = 4,      /* this fraction of the index is added to the margin for a copy */

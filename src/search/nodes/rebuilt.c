@@ -25,8 +25,8 @@
 
 enum {
   ANCHOR_SPACING = 32, /* default number of nodes per anchor */
-  CACHED = 4096,       /* default number of states in the cache, */
-  CACHE_SHARE = 64,    /* limited to 1/CACHE_SHARE of the budget */
+  CACHED = 4096,       /* default number of states in the cache */
+  CACHE_SHARE = 64,    /* CACHED is limited to this part of the budget */
   RESERVE = 8          /* full states leave 1/RESERVE of the free memory to the tree */
 };
 

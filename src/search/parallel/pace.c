@@ -5,7 +5,7 @@ enum {
   ROUND_WORK = 4,     /* what a round costs for each lane, and for the coordinator */
   NARROW_WORK = 64,   /* a round with less work than this keeps no second thread busy */
   NARROW_SAMPLE = 64, /* the width is judged after one round for this much patience */
-  SAFETY_LOSS = 2,    /* a search is slow if it takes this multiple of the explored work, */
+  SAFETY_LOSS = 2,    /* a search is slow if it takes this multiple of the explored work */
   CYCLES_LOSS = 4,    /* replaces SAFETY_LOSS if nested depth-first search is the alternative */
   /* Narrow levels may be only the beginning of a model. Its search returns to threads once the
    * levels have this multiple of what a round needs to pay, so that it does not leave again. */

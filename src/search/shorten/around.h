@@ -28,10 +28,10 @@ struct around {
   /* The caller may set these after around_open(). */
   const uint64_t *skip; /* the actions to leave out */
   bool has_goals;
-  struct fair *fair;   /* or NULL, if no process is a goal */
+  struct fair *fair;   /* NULL if no process is a goal */
   uint32_t first_pair; /* the goal of the claim's first pair, after the marks and processes */
   /* The graph. */
-  struct around_goals pairs;  /* of the state that is being expanded */
+  struct around_goals pairs;  /* the pairs of the state that is being expanded */
   struct around_goals *goals; /* [arc] */
   struct worker *worker;
   const struct store_kind *kind;

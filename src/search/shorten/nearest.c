@@ -24,8 +24,8 @@
 #include <string.h>
 
 enum {
-  EFFORT_PER_ARC = 16,  /* arc visits per arc of the graph, */
-  BASE_EFFORT = 1000000 /* plus this many */
+  EFFORT_PER_ARC = 16,  /* arc visits per arc of the graph */
+  BASE_EFFORT = 1000000 /* arc visits that any graph gets besides */
 };
 
 /* A state in the shortest-path tree: its parent, its distance from state 0, and the arc to

@@ -39,7 +39,7 @@ enum {
   LASSO_EVENT_COST = 400000,
   LASSO_FACTOR = 2,
   MIN_LASSO_LIMIT = 500000000, /* the least limit for a lasso, after a short search */
-  FIRST_SEARCH = 500,          /* states expanded before the first search for a lasso, */
+  FIRST_SEARCH = 500,          /* states expanded before the first search for a lasso */
   GROWTH = 8,                  /* the factor from one search for a lasso to the next */
   ROUND_PART = 4,              /* a round gets this part of the cost that is left */
   GAIN_PART = 10,              /* a round must remove this part of the trail to earn another */

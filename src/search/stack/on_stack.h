@@ -13,7 +13,7 @@
 struct path {
   uint64_t *at; /* raw hashes, from the bottom of the stack up */
   uint64_t n, capacity;
-  uint64_t n_indexed; /* how many of them, from the bottom, are in the table */
+  uint64_t n_indexed; /* how many hashes, from the bottom, are in the table */
   uint64_t *slot;     /* the table: a 32-bit tag and the position + 1; 0 if free */
   uint64_t slots;     /* a power of two, or 0 */
   struct budget *budget;

@@ -12,7 +12,7 @@ struct product_progress {
   uint64_t key;   /* a hash of the claim, the fairness, and whether results are audited */
   uint32_t n;     /* states of the claim, by which the arrays are */
   dd *reached;    /* some reachable pairs */
-  dd *expanded;   /* some of these, all of whose successors are among them */
+  dd *expanded;   /* a part of `reached` whose successors are all in `reached` */
   dd *candidates; /* have all fair accepting cycles */
   struct one_way *one_way; /* by state of the claim; a component uses that of its first state */
 };

@@ -15,7 +15,7 @@
 enum {
   STRATUM_PERIOD = 8, /* the states at multiples of this depth are evicted last */
   BUDGET_PART = 16,   /* a tree or a log is large from this fraction of the budget on */
-  GROWTH_PART = 4,    /* a tree grows by this fraction between two prunings, */
+  GROWTH_PART = 4,    /* a tree grows by this fraction between two prunings */
   MIN_GROWTH = 2048   /* the least growth between two prunings, in nodes */
 };
 

@@ -10,8 +10,8 @@
 #include "base/disk.h"
 
 struct stream_page {
-  uint8_t *memory; /* NULL: it is in the file, */
-  uint64_t offset; /* here */
+  uint8_t *memory; /* NULL: it is in the file */
+  uint64_t offset; /* its position in the file */
 };
 
 struct page_list {

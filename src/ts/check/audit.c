@@ -46,7 +46,7 @@ enum {
   OLD_STEPS = 16,   /* in a row, through states that are tested already, end a walk */
   PAIRS = 1 << 15,  /* counters for the pairs of a local location and another action */
   PAIR_TESTS = 2,   /* the tests of each pair */
-  WHOLE_FACTOR = 2, /* an audit that can become whole may take this multiple of its credit, */
+  WHOLE_FACTOR = 2, /* an audit that can become whole may take this multiple of its credit */
   WHOLE_WORK = 256, /* a whole audit may also take this much for each sample */
 };
 

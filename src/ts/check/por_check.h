@@ -35,7 +35,7 @@ void por_check_close(struct por_check *); /* accepts NULL */
 struct por_check_expansion {
   const uint8_t *state; /* a whole row */
   uint32_t length;
-  const struct ts_edge *chosen; /* the events of the reduced set, */
+  const struct ts_edge *chosen; /* the events of the reduced set */
   uint32_t n_chosen;            /* 0 if the state was fully expanded */
   const struct ts_batch *batch; /* the search's batch, whose tick can end a long test */
   bool is_fair;                 /* only weakly fair cycles count */

@@ -35,7 +35,7 @@ struct profile_row {
   bool is_bounded;  /* it would count as growing or exhausted, but the model sets a limit */
   const struct profile_row *follows; /* the counter whose values it gets, or NULL */
   int64_t low, high;
-  bool has_names;    /* its values are symbolic constants, */
+  bool has_names;    /* its values are symbolic constants */
   uint64_t named[4]; /* a bit for each symbolic constant that it has taken */
 };
 

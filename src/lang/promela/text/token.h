@@ -219,7 +219,7 @@ struct promela_macro;
 struct promela_pp_options {  /* what the command line adds to the text */
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
-  uint32_t n_fixed;  /* the last of them, whose #define and #undef in the text are ignored */
+  uint32_t n_fixed;  /* the last defines, whose #define and #undef in the text are ignored */
   const char *later; /* expressions that will be read with the macros, or NULL */
   const struct source **macros;         /* receives their definitions; or NULL */
   const char *const *folder;            /* directories of -I */

@@ -13,7 +13,7 @@
 
 enum {
   RECENT = 8192,        /* counts are halved when they reach this */
-  FIRST_JUDGE = 16384,  /* states; later judgements follow at four times as many, */
+  FIRST_JUDGE = 16384,  /* states; later judgements follow at four times as many */
   NEXT_JUDGE = 1 << 22, /* the most states between two judgements */
   /* one more note is required per this many states before the first judgement */
   STATES_PER_NOTE = 2048,

@@ -58,7 +58,7 @@ struct reduction {
   struct ts_shape renumbered;       /* the shape, with slots numbered as in its control */
   const struct ts_shape *shape;     /* points to `renumbered` */
   const struct ts_control *control; /* NULL: no facts are known, and nothing is reduced */
-  struct ts_control fair;           /* under fairness, `control` points to this copy, */
+  struct ts_control fair;           /* under fairness, `control` points to this copy */
   struct ts_step *fair_step;        /* the steps of `fair` */
   struct budget *budget;
   struct relations *relations;

@@ -25,7 +25,7 @@ struct location_reader {
   bool is_plain;          /* the members below suffice to read the location */
   bool is_long;           /* the location has two bytes */
   uint32_t offset, first; /* the location is `first` plus the number at `offset` */
-  uint32_t live, number;  /* live if the byte at `live` exceeds `number`, */
+  uint32_t live, number;  /* live if the byte at `live` exceeds `number` */
   uint32_t tag_at, tag;   /* the byte at `tag_at` must also be `tag`; TS_NONE: no condition */
 };
 
