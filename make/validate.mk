@@ -122,6 +122,7 @@ symbolic: all
 	@CAIRN_CPUS=1 tests/soundness/grammar/engines.py --cairn build/cairn --count 20000 --jobs $(CORES)
 	@CAIRN_CPUS=1 tests/soundness/grammar/cycles.py --cairn build/cairn --count 12000 --jobs $(CORES)
 	@CAIRN_CPUS=1 tests/soundness/grammar/coarse.py --cairn build/cairn --count 5000 --jobs $(CORES)
+	@CAIRN_CPUS=1 tests/soundness/grammar/data.py --cairn build/cairn --count 5000 --jobs $(CORES)
 	@tests/pnml/special_nets.py --cairn build/cairn --symbolic --count 5000
 	@tests/pnml/examinations.py --cairn build/cairn --count 5000
 	@bench/public.py

@@ -82,12 +82,12 @@ struct search_wide { /* a level of a decision diagram; none if it has no nodes *
   uint32_t slot, nodes;
 };
 
-/* What a proof by abstraction has not kept exact (symbolic/abstraction.h). */
+/* What a proof by abstraction has not kept exact (symbolic/coarse.h). */
 struct search_abstracted {
-  uint32_t n_counters, n_buffers;
+  uint32_t n_counters, n_buffers, n_hidden;
   struct search_name {
     const char *exact, *label; /* the name for programs, and for people */
-  } name[];                    /* the counters, and then the buffers */
+  } name[];                    /* the counters, the buffers, and then the hidden data */
 };
 
 /* Of the symbolic engine, which counts only `stored`, `deadlocks` and `errors` otherwise. */
@@ -96,6 +96,7 @@ struct search_sets {
   bool is_shortest; /* the counterexample */
   double log2;      /* the logarithm of the number of states */
   uint32_t order, reorderings, levels;
+  uint32_t zeroed; /* cells that are set to 0 while they are dead (symbolic/dead_rules.h) */
   uint64_t nodes, made; /* nodes in the set of states; nodes made under this order */
   uint64_t paths;       /* paths that were learned */
   uint64_t collections, bytes, work;

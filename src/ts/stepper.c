@@ -3,6 +3,18 @@
 
 #include <string.h>
 
+int32_t stepper_add_terms(struct stepper_path *path, const struct stepper_term *term,
+                          uint32_t n) {
+  int32_t sum = 0;
+  for (const struct stepper_term *t = term; t < term + n; t++) {
+    uint32_t i = 0;
+    while (path->is_at_least(path, t->cell, t->high[i] + INT64_C(1)))
+      i++;
+    sum += t->value[i];
+  }
+  return sum;
+}
+
 static int32_t bias_of(const struct ts_shape *shape, uint32_t slot) {
   return shape->variable[shape->slot[slot].variable].is_location;
 }

@@ -25,6 +25,14 @@ struct stepper_term {
   int8_t value[STEPPER_PIECES];
 };
 
+/* A value that is on its way from some cells to others. */
+struct stepper_datum {
+  int32_t low, high; /* the range in which it lies */
+  uint32_t origin;   /* the path's name for it; 0 for a constant */
+};
+
+enum { STEPPER_LESS = 1, STEPPER_EQUAL = 2, STEPPER_GREATER = 4 }; /* outcomes of comparing */
+
 /* Any callback may leave the stepper by a long jump. A path sees its own writes. */
 struct stepper_path {
   int32_t (*read)(struct stepper_path *, uint32_t cell);
@@ -44,6 +52,22 @@ struct stepper_path {
    * overtake all others, or the first one is removed. */
   bool (*transfer)(struct stepper_path *, uint32_t cell, const int32_t *message, bool is_first);
   bool *failed_assertion; /* if not NULL, a failed assertion sets it, and the path goes on */
+  bool wants_inner_state; /* the path asks to end at the next one */
+  /* NULL, or how the stepper copies a value without looking at it. Where it does depend on a
+   * datum with an origin, it calls resolve() or one of the next group. */
+  struct stepper_datum (*get)(struct stepper_path *, uint32_t cell);
+  void (*put)(struct stepper_path *, uint32_t cell, struct stepper_datum);
+  int32_t (*resolve)(struct stepper_path *, struct stepper_datum);
+  /* NULL if get() always knows the value. Otherwise it does so except for the cells that the
+   * path hides, to which the stepper never adds. */
+  bool (*hides)(const struct stepper_path *, uint32_t cell);
+  /* The result of an operation, which lies in this range. */
+  struct stepper_datum (*combine)(struct stepper_path *, uint32_t operation,
+                                  struct stepper_datum, struct stepper_datum, int32_t low,
+                                  int32_t high);
+  /* True if comparing the first with the second has one of these outcomes. */
+  bool (*compare)(struct stepper_path *, struct stepper_datum, struct stepper_datum,
+                  unsigned outcomes);
 };
 
 enum stepper_end {
@@ -142,6 +166,13 @@ static inline bool stepper_is_inner(const struct ts_stepper *s, const int32_t *c
 static inline bool stepper_equals(struct stepper_path *path, uint32_t cell, int64_t value) {
   return path->is_at_least(path, cell, value) && !path->is_at_least(path, cell, value + 1);
 }
+
+static inline struct stepper_datum stepper_known(int32_t value) {
+  return (struct stepper_datum){value, value, 0};
+}
+
+/* As stepper_path.total, by comparing each cell. */
+int32_t stepper_add_terms(struct stepper_path *, const struct stepper_term *, uint32_t n);
 
 /* The cell of a slot, in a whole row. */
 int32_t stepper_cell(const struct ts_shape *, uint32_t slot, const uint8_t *row);

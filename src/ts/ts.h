@@ -87,6 +87,7 @@ struct ts_variable { /* a variable, array, control location or channel part */
   bool is_unit;     /* in a net: its value says which of the places in `values` has the token */
   bool is_hidden;   /* omitted from reports, as where the model prints its own states */
   bool is_internal; /* the number of processes, the type of one, or the counter of a loop */
+  bool is_priority; /* of a process */
   /* The pattern for an element's name, with "[]" for each index ("r[].in.a[]"), and the number
    * of values of each index. If NULL, an element is written as the name with one index. */
   const char *element;

@@ -76,6 +76,19 @@ def check_the_audit_catches_a_wrong_coarse_run(t):
         assert "abstraction" in answer["audit"]["switched_off"], (fault, said)
 
 
+def check_the_audit_catches_wrong_hiding_and_zeroing(t):
+    data = """byte now, due, item; bit used;
+    active proctype Tick() { do :: now < 9 -> now++ :: due = now + 1 :: now > due -> now = 0 od }
+    active proctype Use() { do :: d_step { used = 1; item = now } :: d_step { used && item < 99 -> used = 0 } od }"""
+    for words, (fault, model, options) in itertools.product(("hide", "zero"), [CASES[0], CASES[2], CASES[4]]):
+        t.environment.update(CAIRN_FAULT=fault, CAIRN_SYMBOLIC=words)
+        options = [t.file("m.pml", model + data), "--engine", "symbolic", "--no-deadlock", *options]
+        answer, _ = check(t, *options, "--no-audit", status=0)
+        assert answer["abstraction"]["hidden"] if words == "hide" else answer["sets"]["zeroed"], (words, fault)
+        answer, said = check(t, *options, status=1)
+        assert answer["audit"]["switched_off"], (words, fault, said)
+
+
 def check_a_spurious_error_leaves_nothing_verified(t):
     t.environment["CAIRN_FAULT"] = "alarms"
     answer, said = check(t, t.file("m.pml", CLOCK), *SETS, status=3)
@@ -101,7 +114,7 @@ def run_short_of_memory(t, refusal, words, expected):
     assert len(verdicts(answer)) == len(verdicts(expected)) or verdicts(answer) == ["inconclusive"], (refusal, answer)
     for found, right in zip(verdicts(answer), verdicts(expected)):
         assert found == right or (found == "inconclusive" and "memory" in done.stdout), (refusal, found, right)
-    if answer["verdict"] == "verified" and not expected["abstraction"]:
+    if answer["verdict"] == "verified" and not expected["abstraction"] and not expected["sets"]["zeroed"]:
         for key in "unreached", "deadlocks":
             assert answer[key] == expected[key], (refusal, key, answer[key])
         assert answer["states"]["stored"] == expected["states"]["stored"], (refusal, answer["states"])
@@ -128,6 +141,15 @@ def check_failing_allocations_in_a_coarse_run(t):
     t.environment["CAIRN_SYMBOLIC"] = "sets"
     t.file("m.pml", "chan c = [2] of { bit };\nactive proctype P() { do :: c!1 :: c?1 :: c?0 -> assert(0) od }")
     refuse_each_allocation(t, "m.pml", "--engine", "symbolic", "--no-deadlock", status=0)
+
+
+def check_failing_allocations_in_hiding_and_zeroing(t):
+    t.file("m.pml", """byte item; bit used;
+    active proctype P() { do :: d_step { used = 1; item = 1 } :: d_step { used = 1; item = 2 }
+                             :: d_step { used && item > 0 -> used = 0 } od }""")
+    for words in "hide", "zero":
+        t.environment["CAIRN_SYMBOLIC"] = words
+        refuse_each_allocation(t, "m.pml", "--engine", "symbolic", "--no-deadlock", status=0)
 
 
 def check_failing_allocations_beside_errors(t):

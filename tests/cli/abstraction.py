@@ -80,7 +80,8 @@ def check_a_narrow_leader_follows_a_clock_itself(t):
 @large
 def check_the_plain_command_uses_ranges(t):
     answer = t.check(WATCHDOG)
-    assert answer["abstraction"] == {"counters": ["quiet", "uptime"], "buffers": [], "deadlocks_undecided": False}
+    assert answer["abstraction"] == {"counters": ["quiet", "uptime"], "buffers": [], "hidden": [],
+                                     "deadlocks_undecided": False}
     assert answer["sets"]["work"] < 2e6 and answer["totals"]["events"] < 5e6, (answer["sets"], answer["totals"])
 
 

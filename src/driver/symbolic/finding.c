@@ -102,7 +102,7 @@ static const struct search_abstracted *copy_names(const struct search_abstracted
                                                   struct arena *arena) {
   if (from == NULL)
     return NULL;
-  const uint32_t n = from->n_counters + from->n_buffers;
+  const uint32_t n = from->n_counters + from->n_buffers + from->n_hidden;
   struct search_abstracted *to = arena_alloc(arena, sizeof *to + n * sizeof *to->name);
   *to = *from;
   for (uint32_t i = 0; i < n; i++)

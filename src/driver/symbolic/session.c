@@ -400,6 +400,7 @@ static bool open_engine(struct job_sets *sets) {
   /* An abstraction may hide a vacuous pass. */
   s->options.abstracts = may_abstract(plan) && !plan->o->value[OPTION_FAIL_VACUOUS].given &&
                          !sets->tasks->settings->distrusts_abstraction;
+  s->options.zeroes = may_abstract(plan) && !sets->tasks->settings->distrusts_abstraction;
   s->options.fairness = plan->search.fairness;
   s->options.is_audited = !plan->o->value[OPTION_NO_AUDIT].given;
   s->options.profile =

@@ -272,7 +272,7 @@ static void place_frame(struct frames *f, struct ir_process *p, uint64_t base, b
   uint32_t frame_slot = f->slots.n, frame_variable = f->variables.n;
   if (m->uses_priority) {
     p->priority_offset = m->has_tags; /* the same in all frames */
-    place(f, "_priority", &byte_type, 8, 1, p->span);
+    place(f, "_priority", &byte_type, 8, 1, p->span)->is_priority = true;
   }
   if (first) {
     p->frame_slot = frame_slot;

@@ -26,7 +26,8 @@ static bool increment(struct interpreter *in, const struct ir_expr *target,
   int32_t amount;
   const struct ir_expr *x = step_split_sum(modulus > 0 ? value->a : value, &amount);
   if (target->kind == IR_FOREIGN || x->kind != target->kind ||
-      x->variable != target->variable || target->variable->is_hidden)
+      x->variable != target->variable || target->variable->is_hidden ||
+      step_is_hidden(in, target))
     return false;
   const uint32_t cell = step_cell(in, x);
   if (cell == TS_NONE || cell != step_cell(in, target) ||
@@ -46,7 +47,11 @@ static void assign(struct interpreter *in, const struct ir_effect *effect) {
   const struct ir_expr *value = effect->value;
   while (may_add && value->kind == IR_COND && !in->has_failed)
     value = step_holds(in, value->a) ? value->b : value->c;
-  if (!may_add || !increment(in, effect->target, value))
+  if (may_add && increment(in, effect->target, value))
+    return;
+  if (in->path->get != NULL)
+    step_store_datum(in, effect->target, step_datum(in, value));
+  else
     step_store(in, effect->target, step_value(in, value));
 }
 
@@ -171,7 +176,9 @@ static void print(struct interpreter *in, const struct ir_effect *effect) {
 static void discard(struct interpreter *in, const struct ir_effect *effect) {
   in->is_discarding = true;
   for (uint32_t i = 0; i < effect->n_arguments; i++)
-    if (in->log != NULL || ir_may_fail(effect->argument[i]))
+    if (in->path->get != NULL && ir_may_fail(effect->argument[i]))
+      step_datum(in, effect->argument[i]);
+    else if (in->log != NULL || ir_may_fail(effect->argument[i]))
       step_value(in, effect->argument[i]);
   in->is_discarding = false;
 }
@@ -243,7 +250,7 @@ bool step_enqueue(struct interpreter *in, struct step_queue q, const int32_t *va
     return false;
   for (uint32_t f = 0; f < c->n_fields; f++) {
     for (uint32_t i = n; i > at; i--)
-      step_write(in, step_field_cell(q, f, i), step_read(in, step_field_cell(q, f, i - 1)));
+      step_copy(in, step_field_cell(q, f, i), step_field_cell(q, f, i - 1));
     step_write(in, step_field_cell(q, f, at), step_fit(value[f], c->field[f]));
   }
   step_write(in, step_count_cell(q), (int32_t)n + 1);
@@ -257,8 +264,10 @@ void step_dequeue(struct interpreter *in, struct step_queue q, uint32_t position
   const uint32_t n = (uint32_t)step_read(in, step_count_cell(q));
   for (uint32_t f = 0; f < q.of->channel->n_fields; f++)
     for (uint32_t i = position; i < n; i++)
-      step_write(in, step_field_cell(q, f, i),
-                 i + 1 < n ? step_read(in, step_field_cell(q, f, i + 1)) : 0);
+      if (i + 1 < n)
+        step_copy(in, step_field_cell(q, f, i), step_field_cell(q, f, i + 1));
+      else
+        step_write(in, step_field_cell(q, f, i), 0);
   step_write(in, step_count_cell(q), (int32_t)n - 1);
 }
 

@@ -117,16 +117,11 @@ static uint32_t index_of(struct interpreter *in, const struct ir_expr *x) {
   return i < x->variable->length ? i : (uint32_t)step_fail(in, x);
 }
 
-static bool is_cell(const struct ir_expr *x) {
-  return (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT) && !x->variable->is_const &&
-         x->variable->length > 0;
-}
-
 static uint32_t cell_in(struct interpreter *in, const struct ir_expr *x,
                         const struct step_process *owner) {
   const struct ir_variable *v = x->variable;
   uint32_t first = v->first_slot;
-  if (!is_cell(x))
+  if (!step_is_cell(x))
     return TS_NONE;
   if (v->owner != NULL && in->m->model->has_instances)
     first += owner != NULL && owner->process == v->owner ? owner->shift
@@ -224,11 +219,17 @@ void step_check_matches(struct interpreter *in, const struct ir_operation *o, ui
       step_value(in, o->value[f]);
 }
 
+static bool field_matches(struct interpreter *in, uint32_t cell, const struct ir_expr *match) {
+  if (in->path->hides != NULL && (in->path->hides(in->path, cell) || step_is_hidden(in, match)))
+    return step_datum_matches(in, in->path->get(in->path, cell), match);
+  return stepper_equals(in->path, cell, step_value(in, match));
+}
+
 static bool matches(struct interpreter *in, const struct ir_operation *o, struct step_queue q,
                     uint32_t message) {
   for (uint32_t f = 0; f < o->n_values && f < q.of->channel->n_fields; f++)
     if (step_is_match(o->value[f]) &&
-        !stepper_equals(in->path, step_field_cell(q, f, message), step_value(in, o->value[f])))
+        !field_matches(in, step_field_cell(q, f, message), o->value[f]))
       return false;
   return true;
 }
@@ -292,7 +293,7 @@ bool step_sum_fits(struct interpreter *in, uint32_t cell, int32_t amount,
 static struct operand operand_of(struct interpreter *in, const struct ir_expr *x) {
   int32_t amount;
   const struct ir_expr *y = step_split_sum(x, &amount);
-  if (is_cell(y)) {
+  if (step_is_cell(y)) {
     const uint32_t cell = step_cell(in, y);
     if (cell == TS_NONE || amount == 0 ||
         step_sum_fits(in, cell, amount, ir_type_range(y->variable->type)))
@@ -322,6 +323,8 @@ static bool reaches(struct interpreter *in, struct operand a, int64_t bound) {
 }
 
 static bool compare(struct interpreter *in, const struct ir_expr *x) {
+  if (in->path->hides != NULL && (step_is_hidden(in, x->a) || step_is_hidden(in, x->b)))
+    return step_compare_data(in, step_datum(in, x->a), x->b, ir_outcomes(x->kind));
   const struct operand a = operand_of(in, x->a), b = operand_of(in, x->b);
   const bool is_swapped = a.cell == TS_NONE;
   const struct operand left = is_swapped ? b : a;
@@ -337,6 +340,8 @@ static bool compare(struct interpreter *in, const struct ir_expr *x) {
 bool step_holds(struct interpreter *in, const struct ir_expr *x) {
   if (x == NULL || in->log != NULL)
     return x == NULL || step_value(in, x) != 0;
+  if (in->path->hides != NULL && step_is_hidden(in, x))
+    return step_compare_data(in, step_datum(in, x), NULL, STEPPER_LESS | STEPPER_GREATER);
   const struct operand a = operand_of(in, x);
   return reaches(in, a, 1) || !reaches(in, a, 0);
 }

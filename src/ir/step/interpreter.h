@@ -15,6 +15,7 @@
 #include "ts/stepper.h"
 
 enum { STEP_MAX_VALUES = 512 }; /* of a message or a `run`; they are kept on the stack */
+enum { STEP_MAX_DATA = 32 };    /* the fields of a message that travels as data (data.c) */
 
 struct step_channel {
   const struct ir_channel *channel;
@@ -158,6 +159,12 @@ static inline bool step_is_match(const struct ir_expr *x) {
   return x->kind == IR_MATCH || x->kind == IR_CONST;
 }
 
+/* True for a variable or an element that is part of the state. */
+static inline bool step_is_cell(const struct ir_expr *x) {
+  return (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT) && !x->variable->is_const &&
+         x->variable->length > 0;
+}
+
 /* log.c */
 
 /* Records a fault of a construct, unless there was one. Returns 0. */
@@ -217,6 +224,31 @@ uint32_t step_find_message(struct interpreter *, const struct ir_operation *,
 /* Whether an operation on a buffer is executable. */
 bool step_is_ready(struct interpreter *, const struct ir_operation *, struct step_queue);
 
+/* data.c: only the first three functions work on a path that lacks `get`. */
+
+/* True if the value is computed from a hidden cell, other than through a comparison. */
+bool step_is_hidden(const struct interpreter *, const struct ir_expr *);
+void step_copy(struct interpreter *, uint32_t to, uint32_t from);
+/* True if the message of this operation travels as data. */
+bool step_carries(const struct interpreter *, const struct ir_operation *);
+struct stepper_datum step_datum(struct interpreter *, const struct ir_expr *);
+struct stepper_datum step_fit_datum(struct interpreter *, struct stepper_datum,
+                                    const struct ir_type *);
+/* Needs a path with `compare`. NULL stands for 0. */
+bool step_compare_data(struct interpreter *, struct stepper_datum, const struct ir_expr *,
+                       unsigned outcomes);
+void step_store_datum(struct interpreter *, const struct ir_expr *target, struct stepper_datum);
+/* In these, the operation has as many values as its channel has fields. */
+void step_compose_data(struct interpreter *, const struct ir_operation *,
+                       const struct ir_channel *, struct stepper_datum *message);
+void step_deliver_data(struct interpreter *, const struct ir_operation *,
+                       const struct stepper_datum *message);
+bool step_datum_matches(struct interpreter *, struct stepper_datum field,
+                        const struct ir_expr *match);
+void step_send_data(struct interpreter *, const struct ir_operation *, struct step_queue);
+void step_receive_data(struct interpreter *, const struct ir_operation *, struct step_queue,
+                       uint32_t position);
+
 /* effects.c */
 
 void step_store(struct interpreter *, const struct ir_expr *target, int32_t value);
@@ -236,7 +268,9 @@ void step_observe(struct interpreter *, bool is_send, int32_t channel, const int
 struct step_offer { /* the offer of a rendezvous */
   int32_t channel;
   uint32_t n_fields;
+  bool has_data; /* the message is in `datum`, and not in `value` */
   int32_t value[STEP_MAX_VALUES];
+  struct stepper_datum datum[STEP_MAX_DATA];
 };
 
 enum step_readiness {

@@ -66,7 +66,10 @@ static void compose(struct interpreter *in, const struct ir_operation *o,
                     const struct ir_channel *c, struct step_offer *offer) {
   offer->n_fields =
       o->n_values == c->n_fields ? c->n_fields : (uint32_t)step_raise(in, o, IR_FAULT);
-  for (uint32_t f = 0; f < offer->n_fields; f++)
+  offer->has_data = offer->n_fields == o->n_values && step_carries(in, o);
+  if (offer->has_data)
+    step_compose_data(in, o, c, offer->datum);
+  for (uint32_t f = 0; f < offer->n_fields && !offer->has_data; f++)
     offer->value[f] = step_truncate(in, o->value[f], step_value(in, o->value[f]), c->field[f]);
 }
 
@@ -123,7 +126,9 @@ bool step_accepts(struct interpreter *in, const struct ir_operation *o,
                   const struct step_offer *offer) {
   step_check_matches(in, o, o->n_values);
   for (uint32_t f = 0; f < o->n_values && f < offer->n_fields; f++)
-    if (step_is_match(o->value[f]) && step_value(in, o->value[f]) != offer->value[f])
+    if (step_is_match(o->value[f]) &&
+        !(offer->has_data ? step_datum_matches(in, offer->datum[f], o->value[f])
+                          : step_value(in, o->value[f]) == offer->value[f]))
       return false;
   step_check_exclusive(in, o->channel);
   return true;

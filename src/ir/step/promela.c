@@ -105,6 +105,10 @@ const struct ir_edge *step_execute(struct interpreter *in, uint32_t k) {
   move(in, edge, true);
   if (q.of != NULL && (o->n_values != q.of->channel->n_fields || position == TS_NONE))
     step_raise(in, o, IR_FAULT);
+  else if (q.of != NULL && step_carries(in, o) && o->is_send)
+    step_send_data(in, o, q);
+  else if (q.of != NULL && step_carries(in, o))
+    step_receive_data(in, o, q, position);
   else if (q.of != NULL && o->is_send)
     send(in, o, q, number);
   else if (q.of != NULL)
@@ -131,7 +135,10 @@ const struct ir_edge *step_take_over(struct interpreter *in, uint32_t k,
   move(in, edge, true);
   step_observe(in, true, offer->channel, offer->value);
   step_observe(in, false, offer->channel, offer->value);
-  deliver(in, edge->operation, offer->value);
+  if (offer->has_data)
+    step_deliver_data(in, edge->operation, offer->datum);
+  else
+    deliver(in, edge->operation, offer->value);
   finish(in, edge);
   return edge;
 }
@@ -241,19 +248,27 @@ static bool keeps_control(const struct ir_edge *edge) {
   return (edge->flags & (IR_KEEPS_CONTROL | IR_ENDS)) == IR_KEEPS_CONTROL;
 }
 
+static void enter_inner_state(struct interpreter *in) {
+  step_write(in, stepper_control_cell(&in->m->stepper),
+             (int32_t)(in->self - in->m->process) + 1);
+  in->has_hidden_data = false;
+}
+
 /* Continues while a process has control. If only offers are left, one more alternative is that
  * none has a partner. False if the chosen alternative does not apply. */
 static bool go_on(struct interpreter *in, uint32_t at) {
   in->timeout = false;
   for (uint32_t steps = 0, choices = 0; step_may_move(in, at); steps++) {
+    if (in->path->wants_inner_state && steps > 0) {
+      enter_inner_state(in);
+      break;
+    }
     struct options options = list_options(in, at, 0);
     const uint32_t n = options.n + (options.is_sure ? 0 : 1);
     if (options.n == 0 || in->has_failed)
       break;
     if (steps == MAX_STEPS || (n > 1 && choices++ == MAX_CHOICES)) {
-      step_write(in, stepper_control_cell(&in->m->stepper),
-                 (int32_t)(in->self - in->m->process) + 1);
-      in->has_hidden_data = false;
+      enter_inner_state(in);
       break;
     }
     const uint32_t which = step_choose(in, n);

@@ -11,12 +11,17 @@ static void print_names(const char *head, const struct search_name *name, uint32
     fprintf(out, " and %u more", n - MAX_NAMES);
 }
 
+static const struct search_name *hidden_of(const struct search_abstracted *a) {
+  return a->name + a->n_counters + a->n_buffers;
+}
+
 void abstracted_print(const struct search_abstracted *a, FILE *out) {
   if (a == NULL)
     return;
   print_names(" with ranges for ", a->name, a->n_counters, out);
   print_names(a->n_counters > 0 ? ", and sets of messages for " : " with sets of messages for ",
               a->name + a->n_counters, a->n_buffers, out);
+  print_names(" whatever the values of ", hidden_of(a), a->n_hidden, out);
 }
 
 static void write_names(struct json *json, const char *key, const struct search_name *name,
@@ -37,6 +42,7 @@ void abstracted_write(const struct search_abstracted *abstracted,
   json_open_object(json, "abstraction", true);
   write_names(json, "counters", a->name, a->n_counters);
   write_names(json, "buffers", a->name + a->n_counters, a->n_buffers);
+  write_names(json, "hidden", hidden_of(a), a->n_hidden);
   json_put_bool(json, "deadlocks_undecided", abstracted == NULL);
   json_close_object(json);
 }

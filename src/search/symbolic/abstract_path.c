@@ -20,22 +20,14 @@ struct knowledge {
 };
 
 struct abstract_path {
-  struct stepper_path path, *outer;
+  struct follower follower;
+  struct stepper_path *outer;
   struct abstraction *abstraction;
   struct knowledge *of; /* by cell */
   uint32_t *listed, n_listed;
   uint64_t combinations, max_combinations;
   jmp_buf abandon;
 };
-
-struct abstract_stepper {
-  struct ts_stepper stepper;
-  struct abstract_path *path;
-};
-
-static struct abstract_path *path_of(const struct ts_stepper *stepper) {
-  return ((const struct abstract_stepper *)stepper)->path;
-}
 
 static struct abstract_path *self(struct stepper_path *path) {
   return (struct abstract_path *)path;
@@ -54,6 +46,7 @@ static uint32_t guess(struct abstract_path *p, uint32_t cell, int64_t n) {
     abstraction_refine(p->abstraction, cell);
     longjmp(p->abandon, 1);
   }
+  p->follower.has_guessed |= n > 1;
   return n == 1 ? 0 : p->outer->choose(p->outer, (uint32_t)n);
 }
 
@@ -147,18 +140,9 @@ static void add(struct stepper_path *path, uint32_t cell, int32_t amount) {
 static int32_t total(struct stepper_path *path, const struct stepper_term *term, uint32_t n) {
   struct abstract_path *p = self(path);
   bool is_abstract = false;
-  int32_t sum = 0;
   for (const struct stepper_term *t = term; t < term + n; t++)
     is_abstract |= cell_of(p, t->cell)->is_abstract;
-  if (!is_abstract)
-    return p->outer->total(p->outer, term, n);
-  for (const struct stepper_term *t = term; t < term + n; t++) {
-    uint32_t i = 0;
-    while (is_at_least(path, t->cell, t->high[i] + INT64_C(1)))
-      i++;
-    sum += t->value[i];
-  }
-  return sum;
+  return is_abstract ? stepper_add_terms(path, term, n) : p->outer->total(p->outer, term, n);
 }
 
 /* ---- buffers ---- */
@@ -166,7 +150,7 @@ static int32_t total(struct stepper_path *path, const struct stepper_term *term,
 /* Updates the first message of a buffer that keeps it, before its length changes. */
 static void move_front(struct abstract_path *p, const struct ts_channel *c,
                        const int32_t *message, bool is_first) {
-  struct stepper_path *path = &p->path;
+  struct stepper_path *path = &p->follower.path;
   const bool has_others = is_at_least(path, c->count, message != NULL ? 1 : 2);
   if (has_others && (!is_first || (message != NULL && guess(p, c->count, 2) == 0)))
     return;
@@ -196,23 +180,6 @@ static bool transfer(struct stepper_path *path, uint32_t cell, const int32_t *me
 
 /* ---- paths ---- */
 
-static uint32_t choose(struct stepper_path *path, uint32_t n) {
-  return self(path)->outer->choose(self(path)->outer, n);
-}
-
-static void execute(struct stepper_path *path, uint32_t action, uint32_t statement) {
-  self(path)->outer->execute(self(path)->outer, action, statement);
-}
-
-static void begin(struct abstract_path *p, struct stepper_path *outer,
-                  uint64_t max_combinations) {
-  while (p->n_listed > 0)
-    p->of[p->listed[--p->n_listed]] = (struct knowledge){.is_listed = false};
-  p->outer = outer;
-  p->combinations = 1;
-  p->max_combinations = max_combinations;
-}
-
 /* Gives the outer path one of the ranges in which a counter may be now. */
 static void write_range(struct abstract_path *p, uint32_t cell) {
   const struct abstract_counter *c = cell_of(p, cell)->counter;
@@ -226,50 +193,39 @@ static void write_range(struct abstract_path *p, uint32_t cell) {
   p->outer->write(p->outer, cell, image[guess(p, cell, n)]);
 }
 
-static enum stepper_end follow(const struct ts_stepper *stepper, uint32_t process, bool timeout,
-                               struct stepper_path *outer) {
-  struct abstract_path *p = path_of(stepper);
-  const struct ts_stepper *inner = p->abstraction->stepper;
-  begin(p, outer, MAX_COMBINATIONS);
+static enum stepper_end follow(struct follower *follower, struct path_request request) {
+  struct abstract_path *p = (struct abstract_path *)follower;
+  while (p->n_listed > 0)
+    p->of[p->listed[--p->n_listed]] = (struct knowledge){.is_listed = false};
+  p->outer = follower_outer(follower);
+  p->combinations = 1;
+  p->max_combinations = request.leaf == NULL ? MAX_COMBINATIONS : 1;
   if (setjmp(p->abandon) != 0)
     return TS_BLOCKED;
-  const enum stepper_end end = inner->follow(inner, process, timeout, &p->path);
+  const enum stepper_end end = follower_run(follower, request);
   for (uint32_t i = 0; i < p->n_listed && end == TS_PASSED; i++)
     if (p->of[p->listed[i]].is_written && cell_of(p, p->listed[i])->buffer == NULL)
       write_range(p, p->listed[i]);
   return end;
 }
 
-static enum stepper_end test(const struct ts_stepper *stepper, const struct ts_condition *leaf,
-                             struct stepper_path *outer) {
-  struct abstract_path *p = path_of(stepper);
-  const struct ts_stepper *inner = p->abstraction->stepper;
-  begin(p, outer, 1);
-  if (setjmp(p->abandon) != 0)
-    return TS_BLOCKED;
-  return inner->test(inner, leaf, &p->path);
-}
-
-bool abstract_path_has_guessed(const struct ts_stepper *stepper) {
-  const struct abstract_path *p = path_of(stepper);
-  return p->combinations > 1;
-}
-
-const struct ts_stepper *abstract_path_stepper(struct abstraction *a, struct arena *arena) {
-  struct abstract_stepper *s = ARENA_NEW(arena, struct abstract_stepper);
+static struct follower *open_follower(struct view *view, struct arena *arena) {
+  struct abstraction *a = (struct abstraction *)view;
   struct abstract_path *p = ARENA_NEW(arena, struct abstract_path);
-  s->path = p;
-  p->path = (struct stepper_path){.read = read_cell,
-                                  .is_at_least = is_at_least,
-                                  .write = write_cell,
-                                  .add = add,
-                                  .choose = choose,
-                                  .execute = execute,
-                                  .total = total,
-                                  .transfer = transfer};
+  const struct stepper_path path = {.read = read_cell,
+                                    .is_at_least = is_at_least,
+                                    .write = write_cell,
+                                    .add = add,
+                                    .total = total,
+                                    .transfer = transfer};
+  p->follower = follower_make(path, a->stepper, follow);
   p->abstraction = a;
   p->of = ARENA_ARRAY(arena, stepper_cells(a->stepper), struct knowledge);
   p->listed = ARENA_ARRAY(arena, stepper_cells(a->stepper), uint32_t);
-  s->stepper = (struct ts_stepper){.follow = follow, .test = test};
-  return &s->stepper;
+  return &p->follower;
+}
+
+struct view *abstract_path_view(struct abstraction *a) {
+  a->view.open_follower = open_follower;
+  return &a->view;
 }

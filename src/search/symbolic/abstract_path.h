@@ -10,11 +10,8 @@
 
 #include "search/symbolic/abstraction.h"
 
-/* Decorates follow() and test() of the abstraction's stepper, for one thread; it has no other
- * members. A path with too many
- * guesses, or a test with any, makes the abstraction stale and is blocked. */
-const struct ts_stepper *abstract_path_stepper(struct abstraction *, struct arena *);
-/* True if the current path of such a stepper has, so far. */
-bool abstract_path_has_guessed(const struct ts_stepper *);
+/* Makes it a view, and returns that. A path with too many guesses, or a test with any, makes
+ * the abstraction stale and is blocked. */
+struct view *abstract_path_view(struct abstraction *);
 
 #endif

@@ -123,33 +123,6 @@ bool abstraction_update(struct abstraction *a, struct precision p,
   return differs;
 }
 
-static void open_buffer(struct abstraction *a, struct abstract_buffer *b,
-                        const struct ts_channel *c) {
-  const bool is_empty_buffer = c->capacity > 0 && a->initial[c->count] == 0;
-  *b = (struct abstract_buffer){
-      .channel = c, .kept = KEEPS_ALL, .needed = is_empty_buffer ? KEEPS_NOTHING : KEEPS_ALL};
-  if (c->capacity > 0)
-    a->cell[c->count] = (struct abstract_cell){.buffer = b, .field = TS_NONE};
-  for (uint32_t i = 0; i < c->capacity; i++)
-    for (uint32_t f = 0; f < c->n_fields; f++)
-      a->cell[c->cells[f] + i] = (struct abstract_cell){.buffer = b, .field = f, .position = i};
-}
-
-struct abstraction *abstraction_open(const struct ts_stepper *stepper, const int32_t *initial,
-                                     struct arena *arena) {
-  const struct ts_notes *notes = ts_notes(stepper->shape);
-  struct abstraction *a = ARENA_NEW(arena, struct abstraction);
-  *a = (struct abstraction){
-      .stepper = stepper,
-      .initial = initial,
-      .arena = arena,
-      .cell = ARENA_ARRAY(arena, stepper_cells(stepper), struct abstract_cell),
-      .buffer = ARENA_ARRAY(arena, notes->n_channels + 1u, struct abstract_buffer)};
-  for (uint32_t i = 0; i < notes->n_channels; i++)
-    open_buffer(a, &a->buffer[i], &notes->channel[i]);
-  return a;
-}
-
 /* ---- states and their images ---- */
 
 struct interval abstraction_range(const struct abstract_counter *c, int64_t value) {
@@ -174,7 +147,8 @@ static bool is_known(const struct abstract_buffer *b, const int32_t *cells, uint
   return false;
 }
 
-bool abstraction_apply(const struct abstraction *a, int32_t *cells) {
+static bool apply(const struct view *view, int32_t *cells) {
+  const struct abstraction *a = (const struct abstraction *)view;
   for (const struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
     for (uint32_t i = 0; b->kept != KEEPS_ALL && i < (uint32_t)cells[b->channel->count]; i++)
       if (!is_known(b, cells, i))
@@ -187,15 +161,10 @@ bool abstraction_apply(const struct abstraction *a, int32_t *cells) {
   return true;
 }
 
-static int32_t draw(struct interval r, uint64_t *random) {
-  const uint64_t x = bits_next_random(random), n = (uint64_t)(r.high - r.low) + 1;
-  return (int32_t)(x % 3 == 0 ? r.low : x % 3 == 1 ? r.high : r.low + (int64_t)(x / 3 % n));
-}
-
 static void draw_buffer(const struct abstract_buffer *b, int32_t *cells, uint64_t *random) {
   const struct ts_channel *c = b->channel;
   if (b->kept == KEEPS_NOTHING)
-    cells[c->count] = draw((struct interval){0, c->capacity}, random);
+    cells[c->count] = view_draw_value((struct interval){0, c->capacity}, random);
   const uint32_t n_kept = b->kept == KEEPS_FRONT ? 1 : 0;
   for (uint32_t i = n_kept; i < (uint32_t)cells[c->count]; i++) {
     const int32_t *message =
@@ -205,14 +174,45 @@ static void draw_buffer(const struct abstract_buffer *b, int32_t *cells, uint64_
   }
 }
 
-void abstraction_draw(const struct abstraction *a, const uint8_t *row, int32_t *cells,
-                      uint64_t *random) {
+static void draw(const struct view *view, const uint8_t *row, int32_t *cells,
+                 uint64_t *random) {
+  const struct abstraction *a = (const struct abstraction *)view;
   for (const struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
     if (b->n_messages > 0 && ts_slot_exists(a->stepper->shape, b->channel->count, row))
       draw_buffer(b, cells, random);
   for (uint32_t i = 0; i < stepper_cells(a->stepper); i++)
     if (a->cell[i].is_abstract && a->cell[i].buffer == NULL)
-      cells[i] = draw(abstraction_range(a->cell[i].counter, cells[i]), random);
+      cells[i] = view_draw_value(abstraction_range(a->cell[i].counter, cells[i]), random);
+}
+
+/* ---- opening and naming ---- */
+
+static void open_buffer(struct abstraction *a, struct abstract_buffer *b,
+                        const struct ts_channel *c) {
+  const bool is_empty_buffer = c->capacity > 0 && a->initial[c->count] == 0;
+  *b = (struct abstract_buffer){
+      .channel = c, .kept = KEEPS_ALL, .needed = is_empty_buffer ? KEEPS_NOTHING : KEEPS_ALL};
+  if (c->capacity > 0)
+    a->cell[c->count] = (struct abstract_cell){.buffer = b, .field = TS_NONE};
+  for (uint32_t i = 0; i < c->capacity; i++)
+    for (uint32_t f = 0; f < c->n_fields; f++)
+      a->cell[c->cells[f] + i] = (struct abstract_cell){.buffer = b, .field = f, .position = i};
+}
+
+struct abstraction *abstraction_open(const struct ts_stepper *stepper, const int32_t *initial,
+                                     struct arena *arena) {
+  const struct ts_notes *notes = ts_notes(stepper->shape);
+  struct abstraction *a = ARENA_NEW(arena, struct abstraction);
+  *a = (struct abstraction){
+      .view = {.is_coarse = true, .apply = apply, .draw = draw},
+      .stepper = stepper,
+      .initial = initial,
+      .arena = arena,
+      .cell = ARENA_ARRAY(arena, stepper_cells(stepper), struct abstract_cell),
+      .buffer = ARENA_ARRAY(arena, notes->n_channels + 1u, struct abstract_buffer)};
+  for (uint32_t i = 0; i < notes->n_channels; i++)
+    open_buffer(a, &a->buffer[i], &notes->channel[i]);
+  return a;
 }
 
 static struct search_name name_of(struct arena *arena, const struct ts_scope *scope,

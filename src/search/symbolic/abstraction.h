@@ -13,8 +13,9 @@
 #ifndef CAIRN_SEARCH_SYMBOLIC_ABSTRACTION_H
 #define CAIRN_SEARCH_SYMBOLIC_ABSTRACTION_H
 
+#include "search/symbolic/view.h"
+
 #include "search/statistics.h"
-#include "ts/stepper.h"
 
 #include <stdatomic.h>
 
@@ -44,10 +45,6 @@ static inline bool cell_usage_counts(const struct cell_usage *u, uint32_t values
          atomic_load_explicit(&u->values, memory_order_relaxed) >= values;
 }
 
-struct interval {
-  int64_t low, high;
-};
-
 struct abstract_counter {
   bool needs_values;        /* it is to be exact */
   uint32_t n_cuts, n_found; /* the cuts in effect; those and the new ones */
@@ -75,6 +72,7 @@ struct abstract_cell {
 };
 
 struct abstraction {
+  struct view view; /* a state has no image if a buffer has an unknown message */
   const struct ts_stepper *stepper;
   const int32_t *initial; /* by cell; it is its own image */
   struct arena *arena;
@@ -103,11 +101,6 @@ void abstraction_refine(struct abstraction *, uint32_t cell);
 
 /* The range of the value. */
 struct interval abstraction_range(const struct abstract_counter *, int64_t value);
-/* Replaces the cells of a state by their image. False if a buffer has an unknown message. */
-bool abstraction_apply(const struct abstraction *, int32_t *cells);
-/* The reverse, at random, and often at the ends of the ranges. `row` has the same state. */
-void abstraction_draw(const struct abstraction *, const uint8_t *row, int32_t *cells,
-                      uint64_t *random);
 /* Names what is abstract, but no buffer to which nothing is sent. NULL if that leaves nothing.
  */
 const struct search_abstracted *abstraction_describe(const struct abstraction *);

@@ -111,7 +111,7 @@ static enum dd_status ask_all(struct racer *x, unsigned evidence) {
 static enum dd_status audit(struct racer *x) {
   struct race *r = x->race;
   racer_unlock(x);
-  const enum dd_status status = racer_lock(x, symbolic_audit(x->space, &r->report));
+  const enum dd_status status = racer_lock(x, symbolic_audit(x->space, NULL, &r->report));
   if (r->report.complaint != NULL && r->report.end == SYMBOLIC_RUNNING)
     racers_end(r, SYMBOLIC_DISAGREES);
   return status;

@@ -5,8 +5,8 @@
  * tested too. Inner states, which the compiled model lacks, are removed first, since nearly
  * every draw would give one where many processes have them.
  *
- * A coarse run must likewise have the images of the successors of all states that its abstract
- * states stand for. Those may be unreachable, so its samples come from walks from the initial
+ * A space with a view must likewise have the images of the successors of all states that its
+ * images stand for. Those may be unreachable, so its samples come from walks from the initial
  * state.
  */
 #include "search/symbolic/audit.h"
@@ -78,7 +78,7 @@ static void test_state(struct audit *a) {
     samples_offer(r->samples, o->row, o->length, &o->batch, 0, false);
   if (found.has_fault || found.needs_layout || found.violates)
     r->complaint = "a state of the set has an error that was not found";
-  if (!found.meets_limit && (found.is_deadlock || s->learner.abstraction == NULL) &&
+  if (!found.meets_limit && (found.is_deadlock || a->holds == NULL) &&
       found.is_deadlock != set_contains(&s->d, s->deadlocks, s->state))
     r->complaint = "the deadlocks of the set are not those of the model";
   for (uint32_t i = 0; i < s->options->n_questions; i++)
@@ -96,7 +96,7 @@ static void walk(struct audit *a, uint32_t n) {
     test_state(a);
     if (a->n_events == 0 || a->report->complaint != NULL)
       return;
-    ts_copy(s->ts->shape, o->row, a->next, o->length = a->next_length);
+    oracle_load_row(o, a->next, a->next_length);
     oracle_read(o, o->row, s->state);
   }
 }
@@ -119,8 +119,10 @@ static void run(void *audit) {
     set_draw(&s->d, starts, &a->random, s->state);
     if (!oracle_load(o, s->state))
       continue;
-    if (s->learner.abstraction != NULL && !a->is_from_start) {
-      abstraction_draw(s->learner.abstraction, o->row, o->cells, &a->random);
+    if (a->is_from_start) {
+      oracle_load_initial(o);
+    } else if (s->learner.view != NULL) {
+      s->learner.view->draw(s->learner.view, o->row, o->cells, &a->random);
       o->length = stepper_decode(s->learner.stepper, o->cells, o->row);
     }
     walk(a, a->is_from_start ? LONG_WALK : WALK);
@@ -130,21 +132,21 @@ static void run(void *audit) {
       r->complaint = "a statement that no path has executed is reachable";
 }
 
-enum dd_status symbolic_audit(struct space *s, struct symbolic_report *report) {
-  struct audit a = {.space = s, .report = report};
+enum dd_status symbolic_audit(struct space *s, const bool *holds,
+                              struct symbolic_report *report) {
+  struct audit a = {.space = s, .report = report, .holds = holds};
   samples_close(report->samples, s->d.budget); /* of an audit that was cut short */
+  report->samples = NULL;
+  if (s->learner.view != NULL) {
+    const enum dd_status status = dd_run(&s->d, run, &a);
+    if (status != DD_FINE)
+      return status;
+    if (s->learner.view->is_coarse)
+      memset(s->oracle.batch.endless, 0, ts_notes(s->ts->shape)->n_statements);
+    a.is_from_start = true;
+  }
   report->samples = samples_open(s->ts->shape, s->d.budget);
   return dd_run(&s->d, run, &a);
-}
-
-enum dd_status symbolic_audit_coarse(struct space *s, const bool *holds,
-                                     struct symbolic_report *report) {
-  struct audit a = {.space = s, .report = report, .holds = holds};
-  const enum dd_status status = dd_run(&s->d, run, &a);
-  memset(s->oracle.batch.endless, 0, ts_notes(s->ts->shape)->n_statements);
-  a.is_from_start = true;
-  report->samples = samples_open(s->ts->shape, s->d.budget);
-  return status == DD_FINE ? dd_run(&s->d, run, &a) : status;
 }
 
 void symbolic_sample(struct space *s) {

@@ -5,11 +5,9 @@
 
 #include "search/symbolic/space.h"
 
-/* Sets `audited`, `samples`, and after a failure `complaint`. */
-enum dd_status symbolic_audit(struct space *, struct symbolic_report *);
-/* Likewise for a space with an abstraction, in which these questions hold. */
-enum dd_status symbolic_audit_coarse(struct space *, const bool *holds,
-                                     struct symbolic_report *);
+/* Sets `audited`, `samples`, and after a failure `complaint`. For a coarse run, `holds` says by
+ * question what it has found to hold; otherwise it is NULL. */
+enum dd_status symbolic_audit(struct space *, const bool *holds, struct symbolic_report *);
 /* Gives the profile of the options a sample of the reached states. */
 void symbolic_sample(struct space *);
 

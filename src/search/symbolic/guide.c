@@ -9,6 +9,7 @@ struct choice {
 
 struct guide {
   struct recorder recorder;
+  struct follower *follower;
   struct oracle *oracle;
   struct arena *arena;
   guide_test *test;
@@ -55,14 +56,14 @@ static bool accept_path(struct guide *g, enum stepper_end end) {
 
 /* Takes the first path of the process that passes the test. */
 static bool advance(struct guide *g, uint32_t process, bool timeout) {
-  const struct ts_stepper *stepper = g->oracle->learner->stepper;
+  const struct path_request request = {NULL, process, timeout};
   const uint32_t n_steps = g->oracle->step.n;
   g->choice.n = 0;
   do {
     recorder_clear(&g->recorder);
     g->n_chosen = 0;
     g->failed_assertion = false;
-    if (accept_path(g, stepper->follow(stepper, process, timeout, &g->recorder.path)))
+    if (accept_path(g, follower_follow(g->follower, request, &g->recorder)))
       return true;
     g->oracle->step.n = n_steps;
     for (; g->choice.n > 0; g->choice.n--) {
@@ -79,29 +80,35 @@ static struct ts_paths paths_of(const struct oracle *o) {
   return (struct ts_paths){o->path.at, o->step.at, o->path.n};
 }
 
+bool guide_repeat(struct oracle *o, uint32_t path) {
+  const struct ts_paths paths = paths_of(o);
+  o->batch.n = 0;
+  struct ts_batch batch = o->batch;
+  batch.endless = NULL; /* a path that blocks within its sequence would count as that */
+  if (!paths_fire(o->ts, o->row, o->length, &paths, &paths.at[path], true, &batch))
+    return false;
+  o->batch.edge->event =
+      (struct ts_event){ORACLE_GUIDED | o->step.at[paths.at[path].first], path};
+  return true;
+}
+
 /* Fills in the oracle's last path, and fires it. */
 static bool fire(struct guide *g, uint32_t process, bool timeout) {
   struct oracle *o = g->oracle;
   const struct ts_stepper *stepper = o->learner->stepper;
   struct ts_path *path = &o->path.at[o->path.n - 1];
   stepper_encode(stepper, o->row, g->cells);
+  if (o->learner->view != NULL)
+    o->learner->view->apply(o->learner->view, g->cells);
   g->n_paths = 0;
-  o->batch.n = 0;
   o->step.n = path->first;
   bool has_moved = advance(g, process, timeout);
   while (has_moved && stepper_is_inner(stepper, g->cells))
     has_moved = g->n_paths < g->n_before_fault + (uint64_t)MAX_AFTER_FAULT &&
                 advance(g, (uint32_t)g->cells[stepper_control_cell(stepper)] - 1, false);
   path->n = o->step.n - path->first;
-  const struct ts_paths paths = paths_of(o);
-  struct ts_batch batch = o->batch;
-  batch.endless = NULL; /* a path that blocks within its sequence would count as that */
-  if (!has_moved || path->n == 0 ||
-      !paths_fire(o->ts, o->row, o->length, &paths, path, true, &batch))
-    return false;
-  o->batch.edge->event =
-      (struct ts_event){ORACLE_GUIDED | o->step.at[path->first], o->path.n - 1};
-  return (o->batch.edge->kind == TS_FINE) == (g->n_before_fault == TS_NONE);
+  return has_moved && path->n > 0 && guide_repeat(o, o->path.n - 1) &&
+         (o->batch.edge->kind == TS_FINE) == (g->n_before_fault == TS_NONE);
 }
 
 bool guide_seek(struct oracle *o, guide_test *test, uint32_t n_before_fault,
@@ -113,6 +120,7 @@ bool guide_seek(struct oracle *o, guide_test *test, uint32_t n_before_fault,
                     .test = test,
                     .context = context,
                     .n_before_fault = n_before_fault};
+  g.follower = view_follower(o->learner->view, stepper, g.arena);
   g.cells = ARENA_ARRAY(g.arena, stepper_cells(stepper), int32_t);
   g.state = ARENA_ARRAY(g.arena, d->n_levels, int32_t);
   g.recorder = (struct recorder){

@@ -15,6 +15,14 @@
 
 #include <string.h>
 
+/* A cycle of images is repeated until the dead cells repeat too, but at most this often. */
+enum { MAX_ROUNDS = 1024 };
+
+struct row {
+  uint8_t *at;
+  uint32_t length;
+};
+
 struct walk {
   struct pair_sets *pairs;
   struct {
@@ -23,6 +31,7 @@ struct walk {
   } event;
   int32_t *state, *next; /* the current pair, with `at`; scratch */
   uint32_t at;
+  struct row current, successor; /* the states whose images those are */
   /* What the cycle has met so far. The arrays are by component. */
   uint64_t marks;
   bool *has_moved, *was_enabled, *was_disabled;
@@ -80,6 +89,9 @@ static bool visit_event(void *walk, const struct ts_edge *edge, const uint8_t *r
   w->has_events = true;
   if (oracle_read(w->pairs->graph->oracle, row, w->next))
     try_event(w, edge->event, true);
+  if (w->taken != NULL)
+    ts_copy(w->pairs->graph->oracle->ts->shape, w->successor.at, row,
+            w->successor.length = edge->length);
   return w->taken == NULL;
 }
 
@@ -122,7 +134,7 @@ static void step_into(struct walk *w, const dd *target, struct demand demand) {
   w->taken = NULL;
   w->has_events = false;
   memcpy(w->next, w->state, bytes);
-  oracle_load(g->oracle, w->state);
+  oracle_load_row(g->oracle, w->current.at, w->current.length);
   if (oracle_examine(g->oracle, ORACLE_BOUNDED, visit_event, w).is_partial)
     seek_event(w);
   if (!w->has_events)
@@ -130,6 +142,9 @@ static void step_into(struct walk *w, const dd *target, struct demand demand) {
   if (w->taken == NULL)
     complain(w);
   memcpy(w->state, w->next, bytes);
+  if (w->has_events)
+    ts_copy(g->oracle->ts->shape, w->current.at, w->successor.at,
+            w->current.length = w->successor.length);
   w->at = w->taken->to;
   w->marks |= w->taken->marks;
   note_state(w);
@@ -240,20 +255,45 @@ static bool try_cycle(struct walk *w, dd *within, dd *start, dd *goal) {
   }
 }
 
+static struct row new_row(const struct graph *g) {
+  return (struct row){arena_alloc(g->arena, ts_stride(g->oracle->ts->shape) + 8u), 0};
+}
+
+/* Closes a cycle, and returns the number of events before it. */
+static uint32_t close_cycle(struct walk *w, dd *within) {
+  struct pair_sets *p = w->pairs;
+  struct round {
+    struct row row;
+    uint32_t first; /* event */
+  } *round = ARENA_ARRAY(p->graph->arena, MAX_ROUNDS, struct round);
+  dd *start = pairs_copy(p, NULL), *scratch = pairs_copy(p, NULL);
+  for (uint32_t n = 0; n < MAX_ROUNDS; n = try_cycle(w, within, start, scratch) ? n + 1 : 0) {
+    for (const struct round *r = round; r < round + n; r++)
+      if (r->row.length == w->current.length &&
+          memcmp(r->row.at, w->current.at, r->row.length) == 0)
+        return r->first;
+    round[n] = (struct round){new_row(p->graph), w->event.n};
+    memcpy(round[n].row.at, w->current.at, round[n].row.length = w->current.length);
+  }
+  dd_leave(p->graph->d, DD_CANCELLED);
+}
+
 struct search_trail lasso_make(struct pair_sets *p, dd *goal, bool has_cycle) {
   struct graph *g = p->graph;
   struct walk w = {.pairs = p,
                    .state = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),
                    .next = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),
                    .at = p->claim->initial,
+                   .current = new_row(g),
+                   .successor = new_row(g),
                    .has_moved = ARENA_ARRAY(g->arena, 3 * (size_t)p->n_movers + 1, bool)};
   w.was_enabled = w.has_moved + p->n_movers;
   w.was_disabled = w.was_enabled + p->n_movers;
   set_draw(g->d, *g->initial, &g->random, w.state);
+  oracle_load_initial(g->oracle);
+  ts_copy(g->oracle->ts->shape, w.current.at, g->oracle->row,
+          w.current.length = g->oracle->length);
   walk_to(&w, goal, p->reached);
-  dd *start = pairs_copy(p, NULL), *scratch = pairs_copy(p, NULL);
-  uint32_t stem = w.event.n;
-  while (has_cycle && !try_cycle(&w, goal, start, scratch))
-    stem = w.event.n;
+  const uint32_t stem = has_cycle ? close_cycle(&w, goal) : w.event.n;
   return (struct search_trail){0, w.event.n, w.event.n - stem, w.event.at};
 }

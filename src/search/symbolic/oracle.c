@@ -45,11 +45,20 @@ bool oracle_load(struct oracle *o, const int32_t *state) {
   return true;
 }
 
+void oracle_load_row(struct oracle *o, const uint8_t *row, uint32_t length) {
+  ts_copy(o->ts->shape, o->row, row, length);
+  o->length = length;
+}
+
+void oracle_load_initial(struct oracle *o) {
+  o->length = stepper_decode(o->learner->stepper, o->learner->initial, o->row);
+}
+
 bool oracle_read(struct oracle *o, const uint8_t *row, int32_t *state) {
   const struct learner *l = o->learner;
   if (!stepper_encode(l->stepper, row, o->cells))
     return false;
-  if (l->abstraction != NULL && !abstraction_apply(l->abstraction, o->cells))
+  if (l->view != NULL && !l->view->apply(l->view, o->cells))
     return false;
   for (uint32_t i = 0; i < stepper_cells(l->stepper); i++)
     if (l->level[i] != TS_NONE)

@@ -48,7 +48,10 @@ typedef bool oracle_visit(void *context, const struct ts_edge *, const uint8_t *
 void oracle_open(struct oracle *, const struct ts *, const struct learner *);
 /* Makes a state the current one. False for an inner state. */
 bool oracle_load(struct oracle *, const int32_t *state);
-/* The values of a row, or of its image under the learner's abstraction, by level. False if it
+/* Likewise for states as they are, whatever the learner's view. */
+void oracle_load_row(struct oracle *, const uint8_t *row, uint32_t length);
+void oracle_load_initial(struct oracle *);
+/* The values of a row, or of its image under the learner's view, by level. False if it
  * has no image, or differs in a cell that has no level. */
 bool oracle_read(struct oracle *, const uint8_t *row, int32_t *state);
 /* `visit` may be NULL. */

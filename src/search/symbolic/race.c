@@ -8,6 +8,7 @@
 #include "search/symbolic/racer.h"
 #include "search/symbolic/ranking.h"
 #include "search/symbolic/saving.h"
+#include "search/symbolic/zeroing.h"
 
 #include "base/array.h"
 #include "ts/samples.h"
@@ -55,6 +56,12 @@ static void begin_laps(struct race *r) {
   r->lap = RANKING_FIRST_LAP;
 }
 
+static void begin_afresh(struct race *r) {
+  for (struct racer *y = r->racer; y < r->racer + ORDER_KINDS; y++)
+    y->resumes = false;
+  begin_laps(r);
+}
+
 /* ---- the steps of an exact racer ---- */
 
 /* A model whose initial values fail has that error as its first property. */
@@ -76,12 +83,13 @@ static enum dd_status prepare(struct racer *x) {
   stepper_encode(ts->stepper, row, initial);
   struct supports supports = {.stepper = ts->stepper, .initial = initial};
   racer_unlock(x);
-  supports_find(&supports, &x->stop, x->arena);
+  supports_find(&supports, NULL, &x->stop, x->arena);
   if (racer_lock(x, DD_FINE) != DD_FINE)
     return DD_STOPPED;
   r->supports = supports;
   r->usage = ARENA_ARRAY(x->arena, stepper_cells(ts->stepper), struct cell_usage);
-  r->racer[RACER_COARSE].state = r->options->abstracts ? RACER_NEW : RACER_OUT;
+  for (struct racer *y = r->racer + ORDER_KINDS; y < r->racer + RACERS; y++)
+    y->state = r->options->abstracts ? RACER_NEW : RACER_OUT;
   begin_laps(r);
   saving_adopt(r, x->arena);
   return DD_FINE;
@@ -110,11 +118,22 @@ static enum dd_status resume(struct racer *x) {
   return racer_count(x);
 }
 
+/* The first racer to begin again under new rules inherits an order. */
+static enum dd_status choose_order(struct racer *x) {
+  struct zeroing *z = &x->race->zeroing;
+  if (z->cell == NULL)
+    return racer_make_order(x, (enum order_kind)racer_index(x));
+  x->cell = z->cell;
+  x->n_levels = z->n_levels;
+  z->cell = NULL;
+  return DD_FINE;
+}
+
 static enum dd_status enter(struct racer *x) {
   racer_take_supports(x);
   if (x->resumes)
     return resume(x);
-  enum dd_status status = racer_make_order(x, (enum order_kind)racer_index(x));
+  enum dd_status status = choose_order(x);
   if (status != DD_FINE)
     return status;
   if (repeats_order(x)) {
@@ -155,11 +174,21 @@ static bool detect_stall(struct racer *x) {
   return !space_is_complete(s);
 }
 
+static bool should_give_up(const struct racer *x) {
+  return x->race->options->is_tentative && ranking_should_give_up(x) && !has_finalist(x->race);
+}
+
 static enum dd_status search(struct racer *x) {
   struct race *r = x->race;
   const struct space *s = x->space;
   const uint64_t lap = ranking_lap(x);
-  if (r->options->is_tentative && ranking_should_give_up(x) && !has_finalist(r)) {
+  if (x == ranking_favourite(r))
+    coarse_assess(x);
+  if (x->state != RACER_LEAVING && zeroing_begin(x, should_give_up(x)))
+    begin_afresh(r);
+  if (x->state == RACER_LEAVING)
+    return DD_STOPPED;
+  if (should_give_up(x)) {
     racers_end(r, SYMBOLIC_POOR);
     return DD_FINE;
   }
@@ -190,15 +219,18 @@ static enum dd_status present(struct racer *x) {
 
 /* ---- its failures ---- */
 
-/* A path has changed a cell that has no level. No order has one, so all begin again. */
+/* A path has refuted the rules for dead cells, or changed a cell that has no level. That
+ * concerns every order, so all begin again. */
 static void restart(struct racer *x) {
   struct race *r = x->race;
-  supports_mark_written(&r->supports, x->arena);
-  for (uint32_t i = 0; i < stepper_cells(r->ts->stepper); i++)
-    r->supports.is_variable[i] |= x->supports.is_variable[i];
-  for (struct racer *y = r->racer; y < r->racer + ORDER_KINDS; y++)
-    y->resumes = false;
-  begin_laps(r);
+  if (!zeroing_correct(x)) {
+    supports_mark_written(&r->supports, x->arena);
+    for (uint32_t i = 0; i < stepper_cells(r->ts->stepper); i++)
+      r->supports.is_variable[i] |= x->supports.is_variable[i];
+    r->zeroing.cell = NULL;
+  }
+  if (x->state != RACER_LEAVING)
+    begin_afresh(r);
 }
 
 /* A wide counter is wide in most orders. But a racer that only had a spare core does not decide
@@ -226,13 +258,14 @@ static bool shrink(struct racer *x) {
          budget_used_all(budget) < before - before / SHRINKING_PART;
 }
 
-/* The extras (economy.h) go first, then the coarse racer, and then the worst; the last one
+/* The extras (economy.h) go first, then the coarse racers, and then the worst; the last one
  * shrinks its diagrams. The step is tried again once that has freed memory, or at once if
  * another racer has done so since the step began. A space that has not been counted may be half
  * open, and cannot go on. */
 static void take_no_memory(struct racer *x, uint64_t n_closed) {
   struct race *r = x->race;
-  struct racer *coarse = &r->racer[RACER_COARSE], *worst = ranking_worst(r);
+  struct racer *coarse = &r->racer[RACER_RANGES], *worst = ranking_worst(r);
+  coarse = coarse->space != NULL ? coarse : &r->racer[RACER_HIDING];
   const bool is_relieved = economy_relieve(x);
   if (x->run.counted == 0)
     racer_dismiss(x, is_relieved ? RACER_NEW : RACER_OUT);
@@ -300,15 +333,17 @@ static void work(struct racer *x) {
     compete(x);
 }
 
-/* If the exact racers give up, the race ends only with the coarse one's last step. */
+/* If the exact racers give up, the race ends only with the last step of a coarse one. */
 static void end_if_idle(struct race *r) {
-  struct racer *coarse = &r->racer[RACER_COARSE];
-  if (r->report.end == SYMBOLIC_RUNNING && r->exact_end != SYMBOLIC_RUNNING &&
-      !is_any_leaving(r) && coarse->step == STEP_NONE && coarse->state != RACER_PRESENTING &&
-      !coarse_is_due(r)) {
-    r->report.end = r->exact_end;
-    racer_dismiss(coarse, RACER_OUT);
-  }
+  if (r->report.end != SYMBOLIC_RUNNING || r->exact_end == SYMBOLIC_RUNNING ||
+      is_any_leaving(r))
+    return;
+  for (const struct racer *x = r->racer + ORDER_KINDS; x < r->racer + RACERS; x++)
+    if (x->step != STEP_NONE || x->state == RACER_PRESENTING || coarse_is_due(x))
+      return;
+  r->report.end = r->exact_end;
+  for (struct racer *x = r->racer + ORDER_KINDS; x < r->racer + RACERS; x++)
+    racer_dismiss(x, RACER_OUT);
 }
 
 void race_give_core(struct racer *x, uint64_t time) {
@@ -333,8 +368,9 @@ void race_step(struct racer *x) {
   if (r->report.end == SYMBOLIC_RUNNING && r->exact_end == SYMBOLIC_RUNNING &&
       count_live(r) == 0)
     racers_end(r, SYMBOLIC_NO_MEMORY);
-  if (!racer_is_coarse(x))
-    coarse_follow_exact(r);
+  for (struct racer *y = r->racer + ORDER_KINDS; y < r->racer + RACERS; y++)
+    if (y != x)
+      coarse_follow_others(y, !racer_is_coarse(x));
   if (x->state == RACER_LEAVING)
     (racer_is_coarse(x) ? coarse_leave : racer_leave)(x);
   x->step = STEP_NONE;
@@ -358,10 +394,11 @@ void race_open(struct race *r) {
 void race_close(struct race *r) {
   for (struct racer *x = r->racer; x < r->racer + RACERS; x++)
     racer_close(x);
-  for (uint32_t i = 0; i < COARSE_STAGES; i++)
-    samples_close(r->coarse.proof[i].samples, r->budget);
+  for (uint32_t i = 0; i < COARSE_PROOFS; i++)
+    samples_close(r->proof[i].samples, r->budget);
   for (struct racer *x = r->racer; x < r->racer + RACERS; x++)
     arena_close(x->arena);
+  arena_close(r->zeroing.arena);
   for (uint32_t i = 0; i < r->options->n_questions; i++)
     if (r->path_capacity[i] > 0)
       array_free(r->budget, BUDGET_STORE, r->answer[i].path.event,

@@ -45,15 +45,18 @@ static bool runs_alone(const struct racer *x) {
 }
 
 /* Steps that run side by side advance the report's work only as far as the furthest of them. */
-static void charge(struct racer *x) {
+void racer_spend(struct racer *x, uint64_t work) {
   struct symbolic_report *report = &x->race->report;
-  if (x->space == NULL)
-    return;
-  const uint64_t work = x->space->d.work - x->run.charged;
-  x->run.charged += work;
   x->work += work;
   x->time = (runs_alone(x) ? report->work : x->time) + work;
   report->work = MAX_OF(x->time, report->work);
+}
+
+static void charge(struct racer *x) {
+  if (x->space == NULL)
+    return;
+  racer_spend(x, x->space->d.work - x->run.charged);
+  x->run.charged = x->space->d.work;
 }
 
 enum dd_status racer_lock(struct racer *x, enum dd_status status) {
@@ -108,8 +111,13 @@ enum dd_status racer_make_order(struct racer *x, enum order_kind kind) {
   return DD_FINE;
 }
 
+static struct view *view_of(const struct racer *x) {
+  struct dead_rules *rules = x->race->zeroing.rules;
+  return racer_is_coarse(x) ? racer_coarse(x)->view : rules != NULL ? &rules->view : NULL;
+}
+
 /* Without the lock. The counters go on from those of the closed space that it overwrites. */
-static enum dd_status open_space(struct racer *x, struct layers *start) {
+static enum dd_status open_space(struct racer *x, struct view *view, struct layers *start) {
   const struct race *r = x->race;
   struct space *s = x->space;
   const struct diagrams d = {.budget = r->budget,
@@ -124,19 +132,18 @@ static enum dd_status open_space(struct racer *x, struct layers *start) {
                              .work = s->d.work,
                              .made = s->d.made,
                              .collections = s->d.collections};
-  *s = (struct space){
-      .ts = r->ts,
-      .options = r->options,
-      .d = d,
-      .learner = {.stepper = r->ts->stepper,
-                  .initial = x->supports.initial,
-                  .cell = x->cell,
-                  .is_variable = x->supports.is_variable,
-                  .usage = r->usage,
-                  .n_labels = x->n_labels,
-                  .abstraction = racer_is_coarse(x) ? r->coarse.abstraction : NULL},
-      .start = start,
-      .omits_signatures = atomic_load(&r->is_frugal)};
+  *s = (struct space){.ts = r->ts,
+                      .options = r->options,
+                      .d = d,
+                      .learner = {.stepper = r->ts->stepper,
+                                  .initial = x->supports.initial,
+                                  .cell = x->cell,
+                                  .is_variable = x->supports.is_variable,
+                                  .usage = r->usage,
+                                  .n_labels = x->n_labels,
+                                  .view = view},
+                      .start = start,
+                      .omits_signatures = atomic_load(&r->is_frugal)};
   return space_open(s);
 }
 
@@ -147,8 +154,9 @@ enum dd_status racer_open(struct racer *x, struct layers *start) {
   x->space = budget_alloc(x->race->budget, BUDGET_STORE, sizeof *x->space);
   if (x->space == NULL)
     return DD_NO_MEMORY;
+  struct view *view = view_of(x);
   racer_unlock(x);
-  return racer_lock(x, open_space(x, start));
+  return racer_lock(x, open_space(x, view, start));
 }
 
 /* ---- counting ---- */
@@ -224,9 +232,10 @@ static enum dd_status move_to_new_space(struct racer *x, struct layers *set, uin
   x->run.sifted.failures = 0;
   x->run.n_reorderings++;
   r->best = r->best == x ? NULL : r->best;
+  struct view *view = x->space->learner.view;
   racer_unlock(x);
   space_close(x->space);
-  return racer_lock(x, open_space(x, set));
+  return racer_lock(x, open_space(x, view, set));
 }
 
 static enum dd_status reorder(struct racer *x) {

@@ -16,6 +16,8 @@ void racer_unlock(struct racer *);
 /* Takes the lock again, and counts the work since. Returns the status of that work, or
  * DD_STOPPED if the racer has been dismissed: it must then change nothing that is shared. */
 enum dd_status racer_lock(struct racer *, enum dd_status);
+/* Counts work that it has done outside its space. */
+void racer_spend(struct racer *, uint64_t work);
 /* Without the lock: lets the race count the work, and park the step. It leaves the step of
  * dd_run() if the racer has been dismissed. */
 void racer_poll(void *racer);
@@ -51,7 +53,7 @@ void racer_leave(struct racer *);
 /* Frees its space, when no other thread is left. */
 void racer_close(struct racer *);
 /* Ends the race, and dismisses all. If the exact racers only give up, for SYMBOLIC_POOR,
- * SYMBOLIC_TOO_WIDE or SYMBOLIC_NO_MEMORY, the coarse one goes on. */
+ * SYMBOLIC_TOO_WIDE or SYMBOLIC_NO_MEMORY, the coarse ones go on. */
 void racers_end(struct race *, enum symbolic_end);
 
 #endif

@@ -128,7 +128,7 @@ struct standings {
 
 static const struct racer *find_forced_winner(const struct race *r) {
   const struct racer *x = r->options->winner == 0 ? NULL : &r->racer[r->options->winner - 1];
-  return x != NULL && competes(x) && (!racer_is_coarse(x) || coarse_is_due(r)) ? x : NULL;
+  return x != NULL && competes(x) && (!racer_is_coarse(x) || coarse_is_due(x)) ? x : NULL;
 }
 
 static struct standings survey(const struct race *r, uint32_t cores) {
@@ -155,7 +155,7 @@ static bool may_begin(const struct racer *x, const struct standings *s) {
 /* As due_of(), for any racer; INFINITY if it should take no spare step. */
 static double spare_due_of(const struct racer *x, const struct standings *s) {
   if (racer_is_coarse(x))
-    return coarse_spare_due(x->race);
+    return coarse_spare_due(x);
   if (x->state == RACER_COPYING || x->state == RACER_HELPING)
     return answering_needs(x) ? (double)racer_index(x) : INFINITY;
   return due_of(x, s->favourite);
@@ -173,7 +173,7 @@ static struct rank rank_of(const struct racer *x, const struct standings *s) {
     return (struct rank){.class = RANK_FAVOURITE};
   if (has_begun && !x->is_spare)
     return (struct rank){.class = RANK_BEGUN};
-  if (racer_is_coarse(x) && coarse_is_due(x->race))
+  if (racer_is_coarse(x) && coarse_is_due(x))
     return (struct rank){.class = RANK_COARSE};
   if (x == s->next)
     return (struct rank){.class = RANK_DUE};

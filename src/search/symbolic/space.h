@@ -27,6 +27,7 @@ struct space {
   struct products products; /* the progress on the claims that are in work */
   dd failing;               /* the states that violate one of the claims in `products` */
   dd reached, deadlocks;    /* as of the last space_count() and space_conclude() */
+  dd images;                /* scratch of preview.h */
   struct count count;       /* the size of `reached` */
   uint64_t n_deadlocks, until;
   bool is_audited; /* its complete set has passed the audit, or needs none */
@@ -42,9 +43,14 @@ enum dd_status space_continue(struct space *, uint64_t work);
 static inline bool space_is_complete(const struct space *s) {
   return s->saturation.depth == 0;
 }
+/* True if its states have their dead cells (dead_rules.h) set to 0. */
+static inline bool space_zeroes(const struct space *s) {
+  return s->learner.view != NULL && !s->learner.view->is_coarse;
+}
 /* Updates `reached`, and counts it if memory allows. */
 enum dd_status space_count(struct space *);
-/* After that, for a complete space: finds and counts its deadlocks. */
+/* After that, for a complete space: finds and counts its deadlocks. It is cancelled if an atom
+ * of a late question refutes the view. */
 enum dd_status space_conclude(struct space *);
 /* The callback of an archive. Loading needs a space that has just been opened, with the same
  * order and labels. */

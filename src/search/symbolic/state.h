@@ -10,13 +10,16 @@
 #ifndef CAIRN_SEARCH_SYMBOLIC_STATE_H
 #define CAIRN_SEARCH_SYMBOLIC_STATE_H
 
+#include "search/symbolic/dead_rules.h"
+#include "search/symbolic/hiding.h"
 #include "search/symbolic/order.h"
 #include "search/symbolic/space.h"
 
 #include <pthread.h>
 
-/* The *exact* racers, one for each enum order_kind, come before the coarse one. */
-enum { RACER_COARSE = ORDER_KINDS, RACERS };
+/* The *exact* racers, one for each enum order_kind, come before the *coarse* ones (coarse.h).
+ */
+enum { RACER_RANGES = ORDER_KINDS, RACER_HIDING, RACERS };
 
 /* What a racer's next step does, or its current one.
  *
@@ -108,18 +111,33 @@ struct racer {
   } run;      /* what has happened since it opened its space */
 };
 
-enum { COARSE_STAGES = 4 };
+enum { COARSE_STAGES = 4, COARSE_PROOFS = 2 * COARSE_STAGES }; /* a stage makes at most one */
 
-struct coarse { /* what else the coarse racer has (coarse.h) */
-  /* Its owner's, who changes these two only under the lock. */
-  struct abstraction *abstraction; /* NULL before its first step */
-  double log2;                     /* the logarithm of the most states that it has found */
+struct coarse { /* what else a coarse racer has (coarse.h) */
+  /* Its owner's, who changes these only under the lock. All are NULL before its first step. */
+  struct view *view; /* that of the next member or the one after it */
+  struct abstraction *abstraction;
+  struct hiding *hiding;
+  double log2; /* the logarithm of the most states that it has found */
+  enum { HIDING_UNASSESSED, HIDING_DOUBTFUL, HIDING_PROMISING } outlook; /* under the lock */
   /* Its owner's. */
   bool *holds; /* by question: in the states that were last examined */
   uint32_t stage;
+  uint32_t n_trials; /* of classes to hide */
+  bool is_chosen;    /* no further class is to be hidden */
+  bool has_supports; /* for these classes */
   uint64_t examined; /* the work of its space at the last look for errors */
-  /* The first report.n_proofs belong to the report. A stage makes at most one. */
-  struct symbolic_report proof[COARSE_STAGES];
+};
+
+struct zeroing {            /* see zeroing.h */
+  struct dead_rules *rules; /* of all exact racers; or NULL */
+  bool has_guessed;
+  struct arena *arena;            /* has the learning and the rules that it has made */
+  struct dead_learning *learning; /* NULL if the rules come from a snapshot */
+  uint32_t n_refutations;
+  uint64_t began, wasted; /* the race's work when it got these rules; that under earlier ones */
+  const uint32_t *cell;   /* the order with which the first racer begins again; or NULL */
+  uint32_t n_levels;
 };
 
 struct race {
@@ -145,7 +163,10 @@ struct race {
   uint64_t *path_capacity; /* by question */
   bool *is_proved;         /* by question: no state violates it; the examiner's */
   struct racer racer[RACERS];
-  struct coarse coarse;
+  struct coarse coarse[RACERS - ORDER_KINDS];
+  struct symbolic_report
+      proof[COARSE_PROOFS]; /* the first report.n_proofs belong to the report */
+  struct zeroing zeroing;
   struct supports supports; /* only `is_variable` changes, at a restart */
   const uint32_t *shortest; /* as in struct orders */
   /* Until there is a winner, only this racer gives answers. It is that for one step. */
@@ -171,7 +192,12 @@ static inline uint32_t racer_index(const struct racer *x) {
 }
 
 static inline bool racer_is_coarse(const struct racer *x) {
-  return racer_index(x) == RACER_COARSE;
+  return racer_index(x) >= ORDER_KINDS;
+}
+
+static inline struct coarse *racer_coarse(const struct racer *x) {
+  assert(racer_is_coarse(x));
+  return &x->race->coarse[racer_index(x) - ORDER_KINDS];
 }
 
 /* True if its space is open, and in the race. */

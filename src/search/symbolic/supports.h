@@ -3,7 +3,7 @@
 #ifndef CAIRN_SEARCH_SYMBOLIC_SUPPORTS_H
 #define CAIRN_SEARCH_SYMBOLIC_SUPPORTS_H
 
-#include "ts/stepper.h"
+#include "search/symbolic/view.h"
 
 #include <stdatomic.h>
 
@@ -22,8 +22,10 @@ struct supports {
   uint32_t n, capacity;
 };
 
-/* Fills all but the first two members, from the static sets and from random walks. */
-void supports_find(struct supports *, const atomic_bool *stop, struct arena *);
+/* Fills all but the first two members, from the static sets and from random walks under the
+ * view, which may be NULL. Returns the work of those, in the units of the diagrams. */
+uint64_t supports_find(struct supports *, struct view *, const atomic_bool *stop,
+                       struct arena *);
 /* After a wrong guess: all cells that the static sets write may change. */
 void supports_mark_written(struct supports *, struct arena *);
 

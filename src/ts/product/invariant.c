@@ -79,12 +79,10 @@ bool invariant_is_complete(const struct claim *claim) {
   return true;
 }
 
-uint32_t invariant_wait(const struct ts *model, const struct claim *claim, const uint8_t *state,
-                        uint32_t length) {
+uint32_t invariant_wait_on(const struct claim *claim, uint64_t letter) {
   const uint32_t first = claim->first[claim->initial], end = claim->first[claim->initial + 1];
-  uint32_t fault = TS_NONE, found = TS_NONE;
-  const uint64_t letter = claim_letter_at(model, claim, claim->initial, state, length, &fault);
-  for (uint32_t i = first; i < end && fault == TS_NONE; i++) {
+  uint32_t found = TS_NONE;
+  for (uint32_t i = first; i < end; i++) {
     if (!product_edge_enabled(&claim->edge[i], letter))
       continue;
     if (!invariant_edge_waits(claim, &claim->edge[i]))
@@ -92,6 +90,13 @@ uint32_t invariant_wait(const struct ts *model, const struct claim *claim, const
     found = i - first;
   }
   return found;
+}
+
+uint32_t invariant_wait(const struct ts *model, const struct claim *claim, const uint8_t *state,
+                        uint32_t length) {
+  uint32_t fault = TS_NONE;
+  const uint64_t letter = claim_letter_at(model, claim, claim->initial, state, length, &fault);
+  return fault == TS_NONE ? invariant_wait_on(claim, letter) : TS_NONE;
 }
 
 /* ---- views ---- */

@@ -26,6 +26,8 @@ static inline bool invariant_edge_waits(const struct claim *claim, const struct 
  * state is not safe: some other edge is enabled, none is, or an atom raises a model error. */
 uint32_t invariant_wait(const struct ts *model, const struct claim *, const uint8_t *state,
                         uint32_t length);
+/* Likewise for a letter whose atoms are all defined. */
+uint32_t invariant_wait_on(const struct claim *, uint64_t letter);
 
 /* Wraps `system`, which is the model or a product of it, so that partial order reduction also
  * preserves the atoms of these claims. The system must have its facts (shape->control). */

@@ -34,17 +34,17 @@ class Coarse(engines.Engines):
             self.notes = earlier | self.notes | ({f"tried {words}"} if "abstraction tried" in self.notes else set())
 
 
-def model_of(seed):
-    if kind := KINDS[seed % len(KINDS)]:
+def model_of(seed, kinds=KINDS):
+    if kind := kinds[seed % len(kinds)]:
         return coarse_models.derive(kind, seed)
     model = run.FAMILIES[engines.FAMILIES[seed % len(engines.FAMILIES)]](seed, None)
     return Model(model.marked.replace("assert(", "_ = ("), ".pml") if model.suffix == ".pml" else model
 
 
-def test(args, seed):
-    model = model_of(seed)
-    kind = type("Stressed", (Coarse,), {"stress": STRESS[seed % len(STRESS)]})
-    trials = [["ranges", []], ["sets", []], ["ranges,sets", ["--no-deadlock"] * (model.suffix == ".pml")]]
+def compare(args, seed, model, stress, words):
+    """The last of the `words` runs without claims and deadlocks."""
+    kind = type("Stressed", (Coarse,), {"stress": stress})
+    trials = [[each, []] for each in words[:-1]] + [[words[-1], ["--no-deadlock"] * (model.suffix == ".pml")]]
     if "system sync" in model.text:
         return {"unusable"}
     with tempfile.TemporaryDirectory() as folder:
@@ -59,6 +59,10 @@ def test(args, seed):
                 print(run.shrunk(args, folder, model, ("compare_forced", trial), failure, kind), flush=True)
                 return {"failed"}
     return searches.notes
+
+
+def test(args, seed):
+    return compare(args, seed, model_of(seed), STRESS[seed % len(STRESS)], ["ranges", "sets", "ranges,sets"])
 
 
 if __name__ == "__main__":
