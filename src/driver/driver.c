@@ -106,10 +106,27 @@ static bool load_failed(struct driver *d) {
   return false;
 }
 
+/* Sets how the model is read. A resumed search takes its statement merging and its use of
+ * premises from the checkpoint, so that it meets the same states. */
+static void instruct_loader(struct driver *d) {
+  struct loaded *l = &d->loaded;
+  if (d->checkpoint.resume != NULL) {
+    l->merging = (enum ts_merging)d->checkpoint.stage.merging;
+    l->how.premises = (enum premises_use)d->checkpoint.stage.premises;
+  } else if (!methods_take_pairs(&d->plan.methods, d->plan.o)) {
+    l->how.premises = PREMISES_TRANSLATED;
+  }
+  l->how.ignores_assertions = d->plan.mode.omits_assertions;
+  l->reserve_slots = IR_MAX_LIVE;
+  l->how.legacy.keeps_formula_numbers = d->keeps_formula_numbers;
+  l->how.needs_defines =
+      d->plan.mode.test_suffix != NULL || d->plan.o->value[OPTION_EXPECT].given;
+  l->needs_unreached |= d->plan.mode.needs_unreached;
+}
+
 /* Loads the model and makes the plan. On failure, the outcome holds the reason. A resumed
- * search takes its statement merging, its use of premises and its kind of plan from the
- * checkpoint, so that it meets the same states. Its options may lack a --underlying-net that
- * its writer did not need. */
+ * search takes its kind of plan from the checkpoint. Its options may lack a --underlying-net
+ * that its writer did not need. */
 static bool load(struct driver *d) {
   struct loaded *l = &d->loaded;
   const bool names_underlying = d->plan.o->value[OPTION_UNDERLYING_NET].given;
@@ -129,18 +146,7 @@ static bool load(struct driver *d) {
       why = refusal;
     if (why != NULL)
       return job_refuse(&d->job, why);
-    if (d->checkpoint.resume != NULL) {
-      l->merging = (enum ts_merging)d->checkpoint.stage.merging;
-      l->how.premises = (enum premises_use)d->checkpoint.stage.premises;
-    } else if (!methods_take_pairs(&d->plan.methods, d->plan.o)) {
-      l->how.premises = PREMISES_TRANSLATED;
-    }
-    l->how.ignores_assertions = d->plan.mode.omits_assertions;
-    l->reserve_slots = IR_MAX_LIVE;
-    l->how.legacy.keeps_formula_numbers = d->keeps_formula_numbers;
-    l->how.needs_defines =
-        d->plan.mode.test_suffix != NULL || d->plan.o->value[OPTION_EXPECT].given;
-    l->needs_unreached |= d->plan.mode.needs_unreached;
+    instruct_loader(d);
     d->outcome->strategy = d->plan.methods.strategy_text;
     d->outcome->reduce = d->plan.methods.reduce_text;
     fine = loaded_parse(l, d->plan.invariant, d->plan.n_invariants) && queries_load(&d->plan);

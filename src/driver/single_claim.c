@@ -1,6 +1,7 @@
 /* single_claim.c - the claim of `cairn sim` and `cairn graph`. See single_claim.h. */
 #include "driver/single_claim.h"
 
+#include "driver/attempt/system.h"
 #include "driver/load/claim_names.h"
 
 #include "base/exit_status.h"
@@ -46,7 +47,7 @@ bool single_claim_open(struct loaded *l, const struct options *o, struct ts **pr
     return !requests_claim(o) || loaded_fail(l, EXIT_INVALID, "the model has no such claim");
   *product = ts_product_open(l->ts, claim, l->budget, &why);
   return *product != NULL ||
-         loaded_fail(l, EXIT_INCONCLUSIVE, "%s: %s", claim->description, why);
+         loaded_fail(l, EXIT_INCONCLUSIVE, "%s", system_why_no_product(l, claim, why));
 }
 
 /* Uses strongly connected components if the claim can accept cycles, and otherwise

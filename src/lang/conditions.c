@@ -215,7 +215,14 @@ static void add_premise(struct arena *arena, const struct claim *of, uint32_t su
 
 /* ---- fairness premises ---- */
 
-/* Appends the claim that accepts every run which meets the premises of another. */
+static uint32_t count_assumed(const struct claim *claim) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < claim->n_premises; i++)
+    n += claim->premise[i].is_assumed;
+  return n;
+}
+
+/* Appends the claim that accepts every run which meets the assumed premises of another. */
 static void add_fair_runs(struct arena *arena, const struct claim *of, uint32_t subject,
                           struct language_claims *out) {
   static const struct claim_cube always = {0, 0};
@@ -223,14 +230,19 @@ static void add_fair_runs(struct arena *arena, const struct claim *of, uint32_t 
   static const uint32_t first[] = {0, 1};
   struct claim claim = claim_for(
       arena, of, (struct claim_condition){"no run meets its fairness premises", subject});
+  struct claim *assumed = ARENA_ARRAY(arena, count_assumed(of), struct claim);
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < of->n_premises; i++)
+    if (of->premise[i].is_assumed)
+      assumed[n++] = of->premise[i];
   claim.n_states = claim.n_marks = 1;
   claim.edge = &loop;
   claim.first = first;
-  claim.first_atom = of->premise[0].first_atom;
+  claim.first_atom = assumed[0].first_atom;
   claim.n_atoms = 0;
   claim.stutter_invariant = claim.has_cycles = true;
-  claim.premise = of->premise;
-  claim.n_premises = claim.n_pairs = of->n_premises;
+  claim.premise = assumed;
+  claim.n_premises = claim.n_pairs = n;
   *ARENA_PUSH(arena, out) = claim;
 }
 
@@ -249,7 +261,7 @@ void conditions_add(struct arena *arena, const struct claim *claim, uint32_t sub
     const struct claim_condition own = {finding_of(arena, c), subject};
     add_formula(arena, c, claim_for(arena, claim, own), out);
   }
-  if (claim->n_premises > 0)
+  if (count_assumed(claim) > 0)
     add_fair_runs(arena, claim, subject, out);
 }
 
@@ -280,7 +292,7 @@ bool conditions_cover_all_states(const struct claim *claim) {
 
 bool conditions_exist(struct arena *arena, const struct claim *claim) {
   return claim->formula != NULL
-             ? claim->n_premises > 0 || walk_formula(arena, claim->formula).found.n > 0
+             ? count_assumed(claim) > 0 || walk_formula(arena, claim->formula).found.n > 0
              : has_premise(claim);
 }
 

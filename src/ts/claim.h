@@ -133,6 +133,11 @@ struct claim {
   const struct claim *premise;
   uint32_t n_premises, n_pairs;
   const struct claim_whole *whole; /* NULL without premises */
+  /* Of a premise: it was written as an assumption, and not as an alternative of the conclusion,
+   * like `<> [] p` in `<> [] p || c`. Searches need all premises; reports and vacuity only
+   * these. */
+  bool is_assumed;
+  bool is_denied_pairs; /* it has several premises, but the options demand their translation */
   /* Why its formula could not be translated, or NULL. No product can be opened then. */
   const char *too_large;
   uint32_t n_faults;

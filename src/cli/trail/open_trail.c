@@ -469,7 +469,10 @@ static bool load_model(struct open_trail *s) {
   struct loaded *l = s->loaded;
   enum fit fit;
   l->how.legacy = old_trail_legacy(&s->file);
-  l->how.premises = s->file.has_pairs ? PREMISES_AS_PAIRS : PREMISES_TRANSLATED;
+  /* A trail without a claim can do without the translation, which may take seconds. */
+  const bool takes_pairs =
+      s->file.has_pairs || (s->file.claim == NULL && l->weak.model == TS_SC);
+  l->how.premises = takes_pairs ? PREMISES_AS_PAIRS : PREMISES_TRANSLATED;
   l->how.condition = s->file.invariant;
   l->how.n_conditions = s->file.n_invariants;
   if (!parse_model(s, &fit))

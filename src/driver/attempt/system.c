@@ -82,13 +82,18 @@ static void open_quotient(struct system *s, const struct loaded *l, const struct
   s->ts = s->base;
 }
 
-static const char *too_large(struct arena *arena, const struct claim *claim, const char *why) {
+/* Weak memory translates the premises under every method. */
+const char *system_why_no_product(const struct loaded *l, const struct claim *claim,
+                                  const char *why) {
+  struct arena *arena = l->arena;
   const struct ts_position *at = &claim->position;
-  const bool has_translated = claim->n_pairs == 0 && claim->n_premises > 1;
-  return arena_printf(arena, "%s%s" SYSTEM_TOO_LARGE "%s%s", claim->description,
-                      at->file == NULL ? ""
-                                       : arena_printf(arena, " (%s:%u)", at->file, at->line),
-                      why, has_translated ? PREMISES_ADVICE : "");
+  const bool has_remedy = claim->is_denied_pairs && l->weak.model == TS_SC;
+  if (strcmp(why, PRODUCT_NO_MEMORY) == 0)
+    return why;
+  return arena_printf(
+      arena, "%s%s" SYSTEM_TOO_LARGE "%s%s", claim->description,
+      at->file == NULL ? "" : arena_printf(arena, " (%s:%u)", at->file, at->line), why,
+      has_remedy ? "; the default methods need not translate its fairness premises" : "");
 }
 
 const char *system_open_paths(struct system *s, const struct loaded *l,
@@ -102,9 +107,7 @@ const char *system_open_paths(struct system *s, const struct loaded *l,
   if (claim == NULL || s->base == NULL)
     return s->base != NULL ? NULL : why;
   s->ts = s->base = s->product = ts_product_open(s->base, claim, l->budget, &why);
-  if (s->base != NULL || strcmp(why, PRODUCT_NO_MEMORY) == 0)
-    return s->base != NULL ? NULL : why;
-  return too_large(l->arena, claim, why);
+  return s->base != NULL ? NULL : system_why_no_product(l, claim, why);
 }
 
 const char *system_open(struct system *s, const struct loaded *l, const struct claim *claim) {

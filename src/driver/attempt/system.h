@@ -29,6 +29,9 @@ struct system {
 /* Part of the reason why a claim has no product, which is a limit of Cairn. */
 #define SYSTEM_TOO_LARGE " is too large: "
 
+/* The message for a claim that ts_product_open() has refused for this reason. */
+const char *system_why_no_product(const struct loaded *, const struct claim *, const char *why);
+
 /* Opens the base; the claim may be NULL. Returns why that failed, or NULL. */
 const char *system_open(struct system *, const struct loaded *, const struct claim *);
 /* Likewise, for a trail whose events refer to these paths (ts/paths.h), which may be NULL. */

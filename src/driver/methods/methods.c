@@ -527,7 +527,6 @@ const char *methods_read(struct methods *m, const struct options *o, struct load
   return judge(m, o, l, search, budget_limit(l->budget));
 }
 
-/* Under the plan, a search for cycles with pairs leaves the other threads or ranks idle. */
 bool methods_take_pairs(const struct methods *m, const struct options *o) {
   const char *cycles = o->value[OPTION_CYCLES].text;
   struct search_options search = *m->combination.search;
@@ -538,9 +537,8 @@ bool methods_take_pairs(const struct methods *m, const struct options *o) {
   search.fairness = SEARCH_UNFAIR;
   if (!o->value[OPTION_ORDER].given)
     search.order.kind = methods_order(search.engine);
-  if (!loaded_is_manual(o))
-    search.parallel.partitions = 0;
-  else if (o->value[OPTION_MPI].given && o->value[OPTION_RUNS].number <= 1)
+  search.parallel.partitions = 0;
+  if (loaded_is_manual(o) && o->value[OPTION_MPI].given && o->value[OPTION_RUNS].number <= 1)
     return false;
   const rules_set broken = rules_all_broken(&judged);
   for (uint32_t i = 0; rules[i].name != NULL; i++)

@@ -61,7 +61,12 @@ const char *methods_measure(struct methods *, const struct options *, struct loa
 bool methods_need_components(const struct options *);
 
 /* After methods_read(): true if the methods can search for cycles that meet the pairs of a
- * claim (ts/claim.h). Otherwise premises must be translated. */
+ * claim (ts/claim.h). Otherwise premises must be translated.
+ *
+ * Only an engine that can be fair takes pairs. So this asks whether the rules (search/rules.h)
+ * allow the engine of --cycles, by default `scc`, with the other options. Threads are no
+ * obstacle, since a task with pairs gets only one. Ranks are, unless the plan may leave them
+ * idle or each has runs of its own. */
 bool methods_take_pairs(const struct methods *, const struct options *);
 
 #endif

@@ -122,8 +122,8 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
       .merging = l->merging,
       .merges_selects = l->model != NULL && l->model->merges_selects,
       .paths = outcome->paths};
-  for (uint32_t i = 0; i < l->ts->shape->n_claims; i++)
-    trail.has_pairs |= l->ts->shape->claim[i].n_pairs > 0;
+  trail.has_pairs =
+      outcome->shape->product_of != NULL && outcome->shape->product_of->n_pairs > 0;
   record_labels(l, &trail);
   return trail;
 }

@@ -130,6 +130,7 @@ static struct claim restricted(struct arena *arena, const struct claim *c,
   result.n_atoms += result.n_added_atoms;
   result.generalised = NULL;
   result.n_premises = 0; /* their atoms would see the states that are left out */
+  result.whole = NULL;
   return result;
 }
 

@@ -5,7 +5,9 @@
  * a run, so it can also be moved out of an enclosing [], <> or X.
  *
  * The last part in the text is the conclusion, even if it has the form of a premise, as in
- * `<> [] p`. It is translated, and a pass is not vacuous because no run meets it.
+ * `<> [] p`. It is translated, and a pass is not vacuous because no run meets it. Nor is it for
+ * the other alternatives of a conclusion such as `<> [] p || <> [] q`, although the search
+ * takes their negations as premises.
  */
 #include "lang/ltl/premises.h"
 
@@ -18,7 +20,8 @@
 enum {
   MAX_CUBES = 1024, /* bounds a trigger or a response */
   MAX_PAIRS = 256,  /* bounds one part of a formula */
-  MAX_LISTED = 5    /* premises that premises_translate() takes */
+  MAX_LISTED = 5,   /* premises that premises_translate() takes */
+  MAX_TRIED = 256   /* bounds the cost of a translation that may be of no use; see is_cheap() */
 };
 
 /* [] <> trigger -> [] <> response */
@@ -31,6 +34,9 @@ struct pairs {
   uint32_t n, capacity;
 };
 
+/* What a part of a formula is written as. The last part of a CONCLUSION is the conclusion. */
+enum role { CONCLUSION, ALTERNATIVE, ASSUMPTION };
+
 struct finder {
   struct arena *arena;
   struct {
@@ -38,7 +44,7 @@ struct finder {
     uint32_t n, capacity;
   } premises;                  /* each first_atom is an index in `atoms` */
   struct premises_atoms atoms; /* the atoms of all premises */
-  bool has_trigger;            /* some premise has one that is not `true` */
+  uint32_t n_triggers;         /* those that are not `true` */
 };
 
 /* ---- Streett pairs ---- */
@@ -174,10 +180,12 @@ static void append_atoms(struct arena *arena, struct premises_atoms *to,
 
 /* Adds the premises that f or its negation consists of. False if it has another form. A mere
  * <> [] p is left to the translation, which needs only one more state for all of these. */
-static bool take_premises(struct finder *d, const struct ltl_node *f, bool is_negated) {
+static bool take_premises(struct finder *d, const struct ltl_node *f, bool is_negated,
+                          enum role role) {
   struct premises_atoms atoms = {0};
   struct pairs pairs = {0};
-  struct claim premise = {.formula = renumbered(d->arena, f, &atoms)};
+  struct claim premise = {.formula = renumbered(d->arena, f, &atoms),
+                          .is_assumed = role == ASSUMPTION || !is_negated};
   if (premise.formula == NULL)
     return false;
   struct core_set *set = core_open(d->arena);
@@ -194,8 +202,9 @@ static bool take_premises(struct finder *d, const struct ltl_node *f, bool is_ne
       return false;
     }
     *ARENA_PUSH(d->arena, &d->premises) = premise;
-    d->has_trigger |= pairs.at[i].trigger->op != CORE_TRUE;
   }
+  for (uint32_t i = 0; i < pairs.n; i++)
+    d->n_triggers += pairs.at[i].trigger->op != CORE_TRUE;
   append_atoms(d->arena, &d->atoms, atoms);
   return true;
 }
@@ -218,29 +227,31 @@ static const struct ltl_node *with_operands(struct arena *arena, const struct lt
 }
 
 /* Takes the premises out of f, or out of its negation, and returns what is left of f; NULL if
- * nothing is. With `concludes`, the last part of f is the conclusion. In `c || !(p)`, c is. */
+ * nothing is. In `c || !(p)`, c counts as the last part. */
 static const struct ltl_node *strip(struct finder *d, const struct ltl_node *f, bool is_negated,
-                                    bool concludes) {
+                                    enum role role) {
   if (f->op == LTL_NOT) {
-    const struct ltl_node *a = strip(d, f->a, !is_negated, concludes);
+    const struct ltl_node *a = strip(d, f->a, !is_negated, role);
     return a == NULL ? NULL : with_operands(d->arena, f, a, NULL);
   }
   if (!is_temporal(f))
     return f;
   if (is_conjunction(f, is_negated)) {
     const bool is_reversed = f->op == LTL_OR && f->b->op == LTL_NOT && f->a->op != LTL_NOT;
+    const enum role other = f->op != LTL_OR || role == ASSUMPTION ? ASSUMPTION : ALTERNATIVE;
+    const enum role last = role == CONCLUSION || f->op == LTL_IMPLIES ? role : other;
     const struct ltl_node *a =
-        strip(d, f->a, is_negated && f->op != LTL_IMPLIES, concludes && is_reversed);
-    const struct ltl_node *b = strip(d, f->b, is_negated, concludes && !is_reversed);
+        strip(d, f->a, is_negated && f->op != LTL_IMPLIES, is_reversed ? last : other);
+    const struct ltl_node *b = strip(d, f->b, is_negated, is_reversed ? other : last);
     if (b == NULL && a != NULL && f->op == LTL_IMPLIES)
       return ltl_node_make(d->arena, LTL_NOT, a, NULL, a->span);
     return a == NULL ? b : b == NULL ? a : with_operands(d->arena, f, a, b);
   }
-  if (!concludes && take_premises(d, f, is_negated))
+  if (role != CONCLUSION && take_premises(d, f, is_negated, role))
     return NULL;
   if (f->b != NULL)
     return f;
-  const struct ltl_node *a = strip(d, f->a, is_negated, concludes);
+  const struct ltl_node *a = strip(d, f->a, is_negated, role);
   return a == NULL ? NULL : with_operands(d->arena, f, a, NULL);
 }
 
@@ -257,6 +268,24 @@ static void attach_premises(struct finder *d, const struct ltl_node *formula,
   claim->whole = whole;
 }
 
+/* A premise with a trigger triples the edges of the translation, and another at most doubles
+ * them. */
+static bool is_cheap(const struct finder *d) {
+  uint32_t cost = 1;
+  for (uint32_t i = 0; i < d->premises.n && cost <= MAX_TRIED; i++)
+    cost *= i < d->n_triggers ? 3 : 2;
+  return cost <= MAX_TRIED;
+}
+
+/* True if the translation of the whole formula is cheap, and needs no search for cycles. That
+ * of a tautology, for one, is empty, and so suits every method and shows the pass to be
+ * vacuous. */
+static bool is_better_whole(const struct finder *d, const struct ltl_node *formula) {
+  struct claim whole = {0};
+  const char *why = NULL;
+  return is_cheap(d) && ltl_claim_make(d->arena, formula, &whole, &why) && !whole.has_cycles;
+}
+
 /* One premise `[] <> p` is translated, since that costs no more than the search for it would,
  * and every method can take the result. */
 bool premises_make_claim(struct arena *arena, const struct ltl_node *formula,
@@ -264,10 +293,12 @@ bool premises_make_claim(struct arena *arena, const struct ltl_node *formula,
                          struct premises_atoms *copies, const char **why) {
   struct finder d = {.arena = arena};
   const struct ltl_node *rest =
-      use == PREMISES_IGNORED ? formula : strip(&d, formula, true, true);
+      use == PREMISES_IGNORED ? formula : strip(&d, formula, true, CONCLUSION);
   const bool is_wide = claim->n_atoms > LTL_ATOMS;
-  const bool has_pairs = use == PREMISES_AS_PAIRS &&
-                         (d.premises.n > 1 || d.has_trigger || is_wide) && d.premises.n > 0;
+  const bool has_pairs =
+      use == PREMISES_AS_PAIRS && d.premises.n > 0 &&
+      (is_wide || ((d.premises.n > 1 || d.n_triggers > 0) && !is_better_whole(&d, formula)));
+  claim->is_denied_pairs = use == PREMISES_TRANSLATED && d.premises.n > 1;
   *copies = (struct premises_atoms){0};
   if (is_wide)
     rest = has_pairs ? renumbered(arena, rest, copies) : NULL;
@@ -285,8 +316,6 @@ bool premises_make_claim(struct arena *arena, const struct ltl_node *formula,
     return true;
   }
   *copies = (struct premises_atoms){0};
-  if (use == PREMISES_TRANSLATED && d.premises.n > 1)
-    *why = arena_printf(arena, "%s" PREMISES_ADVICE, *why);
   return false;
 }
 

@@ -17,9 +17,6 @@ enum premises_use {                      /* stored in checkpoints */
                     PREMISES_AS_PAIRS    /* the search enforces them */
 };
 
-/* Follows the reason why a formula with translated premises is too large. */
-#define PREMISES_ADVICE "; the default methods need not translate its fairness premises"
-
 /* Atoms of a formula, by their numbers in it. */
 struct premises_atoms {
   uint32_t *at, n, capacity;

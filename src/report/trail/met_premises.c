@@ -40,14 +40,18 @@ static const char *edge_text(const struct ts_atom *atom, const struct claim_edge
 
 struct met_premises met_premises_list(const struct ts *ts, struct arena *arena) {
   const struct claim *claim = ts->shape->product_of;
-  const uint32_t n = claim == NULL ? 0 : claim->n_premises;
-  struct met_premise *at = ARENA_ARRAY(arena, n, struct met_premise);
-  for (uint32_t i = 0; i < n; i++) {
+  const uint32_t n_all = claim == NULL ? 0 : claim->n_premises;
+  struct met_premise *at = ARENA_ARRAY(arena, n_all, struct met_premise);
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < n_all; i++) {
     const struct claim *premise = &claim->premise[i];
     const struct ts_atom *atom = ts_product_model(ts)->shape->atom + premise->first_atom;
+    if (!premise->is_assumed)
+      continue;
+    at[n].premise = premise;
     if (!claim_edge_waits(&premise->edge[CLAIM_TRIGGER]))
-      at[i].trigger = edge_text(atom, &premise->edge[CLAIM_TRIGGER], arena);
-    at[i].response = edge_text(atom, &premise->edge[CLAIM_RESPONSE], arena);
+      at[n].trigger = edge_text(atom, &premise->edge[CLAIM_TRIGGER], arena);
+    at[n++].response = edge_text(atom, &premise->edge[CLAIM_RESPONSE], arena);
   }
   return (struct met_premises){at, n};
 }
@@ -55,7 +59,7 @@ struct met_premises met_premises_list(const struct ts *ts, struct arena *arena) 
 void met_premises_note(struct met_premises *met, const struct ts *ts,
                        const struct search_walk *walk) {
   for (uint32_t i = 0; i < met->n; i++) {
-    const struct claim *premise = &ts->shape->product_of->premise[i];
+    const struct claim *premise = met->at[i].premise;
     uint32_t fault;
     if (met->at[i].step == 0 &&
         product_edge_enabled(&premise->edge[CLAIM_RESPONSE],
@@ -77,8 +81,8 @@ void met_premises_print(const struct met_premises *met, const struct steps *step
     }
   for (uint32_t i = 0; i < met->n && n_shown < most; i++)
     if (met->at[i].step == 0) {
-      fprintf(steps->out, "%*sa premise is met: %s is never true\n", indent, "",
-              met->at[i].trigger);
+      fprintf(steps->out, "%*sa premise is met: %s is never true, so %s need not be\n", indent,
+              "", met->at[i].trigger, met->at[i].response);
       n_shown++;
     }
   if (met->n > n_shown)

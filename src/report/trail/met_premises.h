@@ -7,6 +7,7 @@
 #include "base/arena.h"
 
 struct met_premise {
+  const struct claim *premise;
   const char *trigger, *response; /* the trigger is NULL for `[] <> response` */
   uint32_t step; /* the first after which the response holds; 0: the trigger never does */
 };
@@ -16,8 +17,8 @@ struct met_premises {
   uint32_t n;
 };
 
-/* Lists the premises of a product's claim, without steps. The arena jumps to its guard if
- * memory runs out. */
+/* Lists the assumed premises of a product's claim, without steps. The arena jumps to its guard
+ * if memory runs out. */
 struct met_premises met_premises_list(const struct ts *, struct arena *);
 /* Notes the responses in the state after a step of the cycle. */
 void met_premises_note(struct met_premises *, const struct ts *, const struct search_walk *);

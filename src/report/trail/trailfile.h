@@ -60,7 +60,7 @@ struct trailfile {
   const char *const *invariant;
   const char *claim;             /* the claim's name, or NULL */
   bool is_generalised;           /* the claim's generalised automaton was used */
-  bool has_pairs;                /* some claim of the model has, in the sense of ts/claim.h */
+  bool has_pairs;                /* its claim has, in the sense of ts/claim.h */
   enum search_fairness fairness; /* assumed by the search; recorded for lassos only */
   uint32_t places;               /* as in struct ts_shape; 0 if there is no line "places" */
   bool merges;                   /* statements are merged */

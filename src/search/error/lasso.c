@@ -74,7 +74,7 @@ static void read_letters(const struct ts *ts, const struct search_trail *trail,
 static bool satisfies_formula(const struct ts *ts, const struct search_trail *trail,
                               struct ts_batch *rows, struct budget *budget) {
   const struct claim *claim = ts->shape->product_of;
-  if (claim == NULL || claim->n_pairs == 0 || claim->whole == NULL || claim->original != NULL)
+  if (claim == NULL || claim->whole == NULL || claim->original != NULL)
     return false;
   const uint32_t n = trail->n_events;
   const size_t words = (claim->whole->n_atoms + 63) / 64, bytes = n * words * sizeof(uint64_t);
