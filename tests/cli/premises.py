@@ -40,7 +40,8 @@ def fair_links(links):
 def ring(t, n, goal=None, without=None, more=""):
     """The formula is on line 8."""
     premises = fair_links(i for i in range(n) if i != without)
-    return t.file("m.pml", RING.format(n=n) + f"ltl round {{ ({premises}) -> {goal or f'[]<> (at == {n - 1})'} }}\n{more}")
+    goal = goal or f"[]<> (at == {n - 1})"
+    return t.file("m.pml", RING.format(n=n) + f"ltl round {{ ({premises}) -> {goal} }}\n{more}")
 
 
 def verdicts(answer):
@@ -58,7 +59,8 @@ def check_each_link_needs_its_premise(t):
         for without in 0, 35, 68:
             answer = t.check(ring(t, 70, without=without), "--claim", "round", *engine, status=1)
             assert [p["step"] for p in answer["cycle"]["premises"]] == [None] * 69
-            assert f"tried == {(without + 1) % 70} is never true" in t.run("trail", "m.pml", "m.trail", "--details").stdout
+            text, after = t.run("trail", "m.pml", "m.trail", "--details").stdout, without + 1
+            assert f"tried == {after} is never true, so passed == {after} need not be\n" in text, text
 
 
 def check_a_counterexample_says_how_it_meets_each_premise(t):
@@ -99,8 +101,7 @@ def check_every_language_takes_premises(t):
 
 
 def check_other_methods_get_the_translation(t):
-    methods = [["--cycles", "ndfs"], ["--cycles", "owcty"], ["--order", "bfs"], ["--store", "automaton"],
-               ["--plan", "none", "--threads", "2"]]
+    methods = [["--cycles", "ndfs"], ["--cycles", "owcty"], ["--order", "bfs"], ["--store", "automaton"]]
     for words in methods:
         t.check(ring(t, 3), "--claim", "round", *words)
         t.check(ring(t, 3, without=1), "--claim", "round", *words, status=1)
@@ -110,7 +111,13 @@ def check_other_methods_get_the_translation(t):
            "ltl both { (([]<> !x -> []<> x) && ([]<> x -> []<> y)) -> <> [] !y }\n")
     t.check("w.pml", "--claim", "both", "--memory-model", "tso", status=1)
     t.run("trail", "w.pml", "w.trail")
-    assert "on one thread because of its fairness premises" in t.run("check", ring(t, 8), "--threads", "2").stderr
+
+
+def check_threads_leave_the_premises_untranslated(t):
+    for words in [], ["--plan", "none"], ["--reduce", "por"]:
+        done = t.run("check", ring(t, 8), "--threads", "2", *words)
+        assert "on one thread because of its fairness premises" in done.stderr, done.stderr
+        t.check(ring(t, 8, without=1), "--threads", "2", *words, status=1)
 
 
 @large
@@ -131,7 +138,68 @@ def check_a_large_formula_of_the_command_line_leaves_the_others(t):
         answer = t.check("m.dve", "--ltl", wide, "--ltl", "[] (at < 3)", *engine, status=3)
         assert [c["verdict"] for c in answer["claims"] if c["name"]] == ["inconclusive", "verified"]
         t.check("m.dve", "--ltl", wide, "--ltl", "[] (at < 2)", *engine, status=1)
-    assert "is too large: it has more than 64 different conditions" in t.run("check", "m.dve", "--ltl", wide, status=3).stdout
+    for words in [], ["--property", "acceptance"]:
+        done = t.run("check", "m.dve", "--ltl", wide, *words, status=3)
+        assert "is too large: it has more than 64 different conditions" in done.stdout and done.stderr == "", done
+
+
+def check_a_large_formula_gets_no_useless_advice(t):
+    ring(t, 40)
+    text = t.run("check", "m.pml", "--cycles", "ndfs", "--reduce", "auto", status=3).stdout
+    assert "not checked ltl round (too large)" in text, text
+    text = t.run("check", "m.pml", "--memory-model", "tso", status=3).stdout
+    assert "is too large" in text and "default methods" not in text, text
+    t.file("m.pml", RING.format(n=3) + "ltl wide { " + " || ".join(f"<> (at == {i})" for i in range(65)) + " }\n")
+    assert "memory budget" not in t.run("check", "m.pml", status=3).stdout
+    done = t.run("check", "m.pml", "--claim", "wide", status=3)
+    assert (done.stdout + done.stderr).count("error:") == 0, done
+    for command in "sim", "graph":
+        assert "ltl wide (m.pml:8) is too large: " in t.run(command, "m.pml", "--claim", "wide", status=3).stderr
+
+
+def check_only_a_trail_with_pairs_needs_their_format(t):
+    alarm = "active proctype alarm() { byte k; k = 1; k = 2; at == 1; assert(false) }\nltl low { [] (at < 2) }\n"
+    t.file("m.dve", RING_IN_DVE.format(n=40))
+    for n in 3, 40:
+        for words in [ring(t, n, more=alarm), "--reduce", "merge"], ["m.pml", "--reduce", "merge", "--cycles", "ndfs"], \
+                [t.file("n.pml", (t.folder / "m.pml").read_text().replace("false", "true")), "--reduce", "merge"], \
+                ["m.dve", "--ltl", f"({fair_links(range(n))}) -> []<> (at == 39)", "--invariant", "at < 2"]:
+            t.run("check", *words, "--trail", f"{n}.trail", "--force", status=1)
+            assert (t.folder / f"{n}.trail").read_text().startswith("cairn trail 7\n"), words
+            assert t.run("trail", words[0], f"{n}.trail").stderr == ""
+
+
+def check_the_alternatives_of_a_conclusion_are_no_assumptions(t):
+    t.file("m.pml", "bit p, q, d;\nactive proctype P() { p = 1; q = 1; d = 1; p = 0; q = 0 }\n")
+    for engine in [*ENGINES, ["--cycles", "ndfs"]]:
+        for formula in "[]<> !p -> (<>[] d || <>[] q)", "<>[] d || <>[] q", "!([]<> !p) || <>[] d || <>[] q":
+            t.check("m.pml", "--ltl", formula, "--fail-vacuous", *engine)
+        for formula in "[]<> p -> (<>[] d || <>[] q)", "!([]<> p) || <>[] d || <>[] q", "!([]<> p && []<> d)":
+            text = t.run("check", "m.pml", "--ltl", formula, "--fail-vacuous", *engine, status=1).stdout
+            assert "no run meets its fairness premises" in text, text
+        answer = t.check("m.pml", "--ltl", "[]<> d -> (<>[] p || <>[] q)", *engine, status=1)
+        assert [p["response"] for p in answer["cycle"]["premises"]] == ["d"], answer["cycle"]
+        assert "premises" not in t.check("m.pml", "--ltl", "<>[] p || <>[] q", *engine, status=1)["cycle"]
+
+
+def check_a_tautology_is_reported_and_suits_every_method(t):
+    t.file("m.pml", "byte p, q;\nactive [2] proctype P() { do :: p = 1 - p :: q = 1 - q od }\n")
+    many = " && ".join(f"[]<> (p != {i})" for i in range(20))
+    for premises in "[]<> p && []<> q", "[]<> p && ([]<> p -> []<> q)", f"{many} && []<> q":
+        words = ["m.pml", "--ltl", f"({premises}) -> []<> q"]
+        assert "it holds in every model" in t.run("check", *words, "--fail-vacuous", status=1).stdout
+        t.check(*words, "--fairness", "weak", "--reduce", "symmetry")
+        t.check(*words, "--fairness", "strong", "--reduce", "por")
+
+
+def check_the_symbolic_engine_follows_a_chain_of_premises_at_once(t):
+    """Each premise rules out the trigger of the one before."""
+    def work(n):
+        chain = " && ".join(f"([]<> (at == {i}) -> []<> (at == {(i + 1) % n}))" for i in range(n))
+        t.file("m.pml", f"byte at;\nactive proctype P() {{ do :: at = (at + 1) % {n} :: skip od }}\n"
+               f"ltl f {{ ({chain}) -> []<> (at == 0) }}\n")
+        return t.check("m.pml", "--claim", "f", "--engine", "symbolic")["sets"]["work"]
+    assert work(128) < 5 * work(64)
 
 
 def check_what_is_no_premise_is_translated(t):

@@ -252,6 +252,15 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->reduce.is_audited = job_audits(job, a);
 }
 
+/* True if this reason for not opening an attempt leaves only its task open. An automaton that
+ * the user has written, unlike a formula's, is rejected if it is too large. */
+static bool is_limit(const struct attempt *a, const char *refusal) {
+  const struct claim *claim = plan_claim(a->plan, a->task);
+  return strstr(refusal, PRODUCT_NO_MEMORY) != NULL ||
+         (strstr(refusal, SYSTEM_TOO_LARGE) != NULL && claim != NULL &&
+          claim->kind == CLAIM_FORMULA);
+}
+
 /* The attempt takes over one use of the variant. */
 static struct attempt *begin(struct job *job, const struct job_request *request,
                              struct variant *variant) {
@@ -283,10 +292,7 @@ static struct attempt *begin(struct job *job, const struct job_request *request,
     job_fail(job, request, EXIT_INCONCLUSIVE, search_limit_text(stop_reason(&job->stop)));
   else
     job_fail(job, request,
-             refusal == NULL || strstr(refusal, PRODUCT_NO_MEMORY) ||
-                     strstr(refusal, SYSTEM_TOO_LARGE)
-                 ? EXIT_INCONCLUSIVE
-                 : EXIT_INVALID,
+             refusal == NULL || is_limit(a, refusal) ? EXIT_INCONCLUSIVE : EXIT_INVALID,
              refusal == NULL ? LOADED_NO_MEMORY : refusal);
   tasks_drop(&job->tasks, a);
   return NULL;

@@ -17,11 +17,14 @@
 #include "lang/ltl/rewrite.h"
 #include "lang/ltl/short_circuit.h"
 
+#include "base/bits.h"
+
 enum {
   MAX_CUBES = 1024, /* bounds a trigger or a response */
   MAX_PAIRS = 256,  /* bounds one part of a formula */
   MAX_LISTED = 5,   /* premises that premises_translate() takes */
-  MAX_TRIED = 256   /* bounds the cost of a translation that may be of no use; see is_cheap() */
+  MAX_DOUBLING = 6, /* see is_cheap() */
+  MAX_TRIED = 256   /* bounds the cost of a translation that may be of no use */
 };
 
 /* [] <> trigger -> [] <> response */
@@ -268,11 +271,12 @@ static void attach_premises(struct finder *d, const struct ltl_node *formula,
   claim->whole = whole;
 }
 
-/* A premise with a trigger triples the edges of the translation, and another at most doubles
- * them. */
+/* A premise with a trigger triples the edges of the translation. Another doubles them, but only
+ * the first MAX_DOUBLING do, since the translation awaits more of them in turn. */
 static bool is_cheap(const struct finder *d) {
   uint32_t cost = 1;
-  for (uint32_t i = 0; i < d->premises.n && cost <= MAX_TRIED; i++)
+  for (uint32_t i = 0;
+       i < MIN_OF(d->premises.n, d->n_triggers + MAX_DOUBLING) && cost <= MAX_TRIED; i++)
     cost *= i < d->n_triggers ? 3 : 2;
   return cost <= MAX_TRIED;
 }

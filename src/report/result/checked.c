@@ -12,6 +12,8 @@
 #include "report/outcome.h"
 
 #include "ts/claim.h"
+#include "ts/product/product.h"
+#include "ts/product/shape.h"
 
 #include <string.h>
 
@@ -187,11 +189,15 @@ void outcome_print_safety(const struct outcome *run, FILE *out) {
             has_deadlocks ? "deadlocks" : NULL, &(struct list){out, "", 0});
 }
 
+/* `name` is NULL if no option would help. */
 static void add_claim(struct list *list, const char *what, const char *name, uint32_t *named) {
   if ((*named)++ >= CHECKED_MAX_CLAIMS)
     return;
   begin_item(list);
-  fprintf(list->out, "%s (--claim %s)", what, name);
+  if (name == NULL)
+    fprintf(list->out, "%s (too large)", what);
+  else
+    fprintf(list->out, "%s (--claim %s)", what, name);
 }
 
 /* Adds the model's claims that were not checked. */
@@ -199,8 +205,9 @@ static void add_claims(const struct outcome *run, bool omits_planned, struct lis
   uint32_t named = 0;
   for (uint32_t i = 0; i < run->system->n_claims; i++) {
     const struct claim *claim = &run->system->claim[i];
+    const bool fits = claim->too_large == NULL && product_max_edges(claim) <= PRODUCT_EDGES;
     if (!claim_is_label(claim) && !was_searched(run, claim, omits_planned))
-      add_claim(list, claim->description, claim->name, &named);
+      add_claim(list, claim->description, fits ? claim->name : NULL, &named);
   }
   for (uint32_t i = 0; i < ts_notes(run->system)->n_unselected; i++)
     add_claim(list, ts_notes(run->system)->unselected[i], ts_notes(run->system)->unselected[i],
