@@ -306,8 +306,10 @@ def check_several_marks_need_fewer_states(t):
     stored = [t.check("--ltl", "(%s) -> [] <> (x == 3)" % often, *words, "m.pml")["states"]["stored"] for words in [
         ["--cycles", "ndfs"], ["--cycles", "scc"], ["--fairness", "weak"]]]
     assert stored[1] < stored[0] and stored[2] == stored[1], stored
+    # Unlike `often`, these are no fairness premises, which would not be translated.
+    answered = " && ".join("[] (x == %d -> <> (x == %d))" % pair for pair in [(1, 5), (7, 9), (11, 15)])
     for cycles, word in [("ndfs", ""), ("scc", "general\n")]:
-        done = t.run("check", "--cycles", cycles, "--ltl", "!(%s)" % often, "m.pml", status=1)
+        done = t.run("check", "--cycles", cycles, "--ltl", "!(%s)" % answered, "m.pml", status=1)
         text = (t.folder / "m.trail").read_text()
         assert ("\ngeneral\n" in text) == (word != ""), text
         shown = t.run("trail", "m.pml", "m.trail").stdout

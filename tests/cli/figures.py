@@ -133,7 +133,8 @@ def check_depth_limit_only_where_something_is_left_out(t):
 def check_inconclusive_has_a_reason(t):
     t.file("m.dve", GRID)
     t.file("m.pml", "byte x;\nactive proctype P() { x = 1 }\nltl big { %s }\n" % " && ".join("[] (x != %d)" % i for i in range(2, 67)))
-    for words, says in [(["--store", "compact", "m.dve"], "states may have been missed"), (["m.pml"], "not checked"),
+    for words, says in [(["--store", "compact", "m.dve"], "states may have been missed"),
+                        (["m.pml"], "ltl big (m.pml:3) is too large: it has more than 64 different conditions"),
                         (["--store", "bitstate,1M", "m.dve"], "states may have been missed"),
                         (["--max-states", "5", "m.dve"], "the limit on stored states was reached"),
                         (["--max-depth", "5", "m.dve"], "left states out"), (["--time", "0.1", "e.dve"], "time limit")]:

@@ -180,7 +180,7 @@ def check_options_of_trails(t):
     t.error("trail", "m.pml", "m.trail", says="no option 'output=x' for a model")
     t.file("m.trail", text.replace("option define=N=3", "option send-full=fog"))
     t.error("trail", "m.pml", "m.trail", says="no option 'send-full=fog' for a model")
-    t.file("m.trail", text.replace("cairn trail 7", "cairn trail 9"))
+    t.file("m.trail", text.replace("cairn trail 7", "cairn trail 10"))
     t.error("trail", "m.pml", "m.trail", says="formats 1 to 9 only")
     t.file("m.trail", in_format(text, 2))
     t.run("trail", "m.pml", "m.trail")

@@ -276,9 +276,16 @@ def block_propositions(n):
     return WHEEL + "ltl f { " + each(n, "[] (x != 10 + @)", " && ") + " }\n"
 
 
+def premises(n):
+    """One more than the limit is translated with the conclusion, which has no proposition to spare."""
+    groups = [" && ".join(f"[] <> (x != 100 + {i})" for i in range(k, min(k + 32, n))) for k in range(0, n, 32)]
+    return WHEEL + "ltl f { ((" + ") && (".join(groups) + ")) -> (" + each(64, "[] (x != 10 + @)", " && ") + ") }\n"
+
+
 def eventualities(n):
-    """The negation has n of them, over fewer propositions."""
-    return with_formula(" || ".join(f"<> [] {'!' * (i % 2)}(x != 10 + {i // 2})" for i in range(n)))
+    """The negation has n of them, over fewer propositions. Under `&&`, they are no premises."""
+    many = " || ".join(f"<> [] {'!' * (i % 2)}(x != 10 + {i // 2})" for i in range(n))
+    return with_formula(f"({many}) && x != 9")
 
 
 def automaton_states_of_formula(n):

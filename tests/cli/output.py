@@ -167,7 +167,7 @@ def lines_of(t, *words, status=0):
 def check_what_was_checked(t):
     t.file("m.dve", LOCKS)
     t.file("d.pml", "byte x;\nactive proctype P() { x = 1 }\nltl big { %s }\n" % " && ".join("[] (x != %d)" % i for i in range(2, 67)))
-    assert lines_of(t, "d.pml", status=3)[1] == "ltl big (more than 64 different conditions)"
+    assert lines_of(t, "d.pml", status=3)[1] == "ltl big (too large)"
     way = "advice      --property safety asks for no more than was checked; --claim none leaves out formulas and claims\n"
     assert way in t.run("check", "d.pml", status=3).stdout and way not in t.run("check", "--property", "safety", "d.pml").stdout
     assert lines_of(t, "m.dve") == ["model errors", "1 deadlock (--property deadlock)"]

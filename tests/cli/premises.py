@@ -138,7 +138,7 @@ def check_a_large_formula_of_the_command_line_leaves_the_others(t):
         answer = t.check("m.dve", "--ltl", wide, "--ltl", "[] (at < 3)", *engine, status=3)
         assert [c["verdict"] for c in answer["claims"] if c["name"]] == ["inconclusive", "verified"]
         t.check("m.dve", "--ltl", wide, "--ltl", "[] (at < 2)", *engine, status=1)
-    for words in [], ["--property", "acceptance"]:
+    for words in [], ["--property", "acceptance"], ["--engine", "symbolic"]:
         done = t.run("check", "m.dve", "--ltl", wide, *words, status=3)
         assert "is too large: it has more than 64 different conditions" in done.stdout and done.stderr == "", done
 
@@ -163,7 +163,8 @@ def check_only_a_trail_with_pairs_needs_their_format(t):
     for n in 3, 40:
         for words in [ring(t, n, more=alarm), "--reduce", "merge"], ["m.pml", "--reduce", "merge", "--cycles", "ndfs"], \
                 [t.file("n.pml", (t.folder / "m.pml").read_text().replace("false", "true")), "--reduce", "merge"], \
-                ["m.dve", "--ltl", f"({fair_links(range(n))}) -> []<> (at == 39)", "--invariant", "at < 2"]:
+                ["m.dve", "--ltl", f"({fair_links(range(n))}) -> []<> (at == 39)", "--invariant", "at < 2",
+                 "--property", "safety"]:
             t.run("check", *words, "--trail", f"{n}.trail", "--force", status=1)
             assert (t.folder / f"{n}.trail").read_text().startswith("cairn trail 7\n"), words
             assert t.run("trail", words[0], f"{n}.trail").stderr == ""

@@ -222,6 +222,14 @@ SETS = {
     "ranks-lost-initial": LOST["lost-initial"],
 }
 
+# Checks by the symbolic engine, with the seconds between checkpoints and the environment. The last file is kept.
+INLINE = {"CAIRN_SYMBOLIC": "inline"}
+SNAPSHOTS = {
+    "sets-planned": ("mixers.pml", "0.01", {"CAIRN_SCALE": "1000"}),
+    "sets-alone": ("wheels.pml --engine symbolic", "0.000001", INLINE),
+    "sets-premises": ("links.pml --claim goes_round --engine symbolic", "0.000001", INLINE),
+}
+
 # The last checkpoint is written before this many visits of a search; by default 150.
 VISITS = {"encoded": 18000, "shared": 300, "shared-threads": 300, "ranks-shared": 300,
           "missed-goto-finished": 100000, "missed-channel": 100, "missed-computed": 50,

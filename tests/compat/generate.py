@@ -48,6 +48,16 @@ def checkpoints(w, golden, table, more=""):
     w.variables = {}
 
 
+def snapshots(w, golden):
+    for name, (arguments, seconds, w.variables) in cases.SNAPSHOTS.items():
+        path = w.folder / f"{name}.ckpt"
+        done = w.run(f"check {arguments} --checkpoint {path.name},{seconds} --json -")
+        if done.returncode == 0 and path.exists() and b"sets.snapshot" in path.read_bytes():
+            store(golden / f"{path.name}.xz", lzma.compress(path.read_bytes()))
+            yield name, {"arguments": arguments, "result": ["verified", json.loads(done.stdout)["states"]["digits"]]}
+    w.variables = {}
+
+
 def json_keys(w):
     for arguments in cases.JSON:
         if w.run(arguments + " --json -").returncode != 2:
@@ -101,12 +111,14 @@ def main():
     golden, checkout = HERE / "golden" / sys.argv[1], Path(sys.argv[2]).resolve()
     golden.mkdir(parents=True, exist_ok=True)
     if sys.argv[3:]:
-        cases.TRAILS, cases.CHECKPOINTS, cases.SETS = ({name: table[name] for name in sys.argv[3:] if name in table}
-                                                       for table in (cases.TRAILS, cases.CHECKPOINTS, cases.SETS))
+        cases.TRAILS, cases.CHECKPOINTS, cases.SETS, cases.SNAPSHOTS = (
+            {name: table[name] for name in sys.argv[3:] if name in table}
+            for table in (cases.TRAILS, cases.CHECKPOINTS, cases.SETS, cases.SNAPSHOTS))
         cases.JSON = cases.JSON if "json" in sys.argv[3:] else []
     with workspace(checkout / "build/cairn") as w:
         manifest = {"trail": dict(trails(w, golden)), "checkpoint": dict(checkpoints(w, golden, cases.CHECKPOINTS)),
-                    "set": dict(checkpoints(w, golden, cases.SETS, " --mpi")), "json": dict(json_keys(w))}
+                    "set": dict(checkpoints(w, golden, cases.SETS, " --mpi")), "snapshot": dict(snapshots(w, golden)),
+                    "json": dict(json_keys(w))}
         if not sys.argv[3:]:
             manifest.update(command=dict(commands(w)), bench=bench(w, golden), **interfaces(w, golden, checkout))
     if sys.argv[3:] and (golden / "manifest.json").exists():
@@ -114,7 +126,7 @@ def main():
         manifest = stored | {kind: stored.get(kind, {}) | entries for kind, entries in manifest.items()}
     write_manifest(golden, manifest)
     for kind, wanted in [("trail", cases.TRAILS), ("checkpoint", cases.CHECKPOINTS), ("set", cases.SETS),
-                         ("json", cases.JSON)]:
+                         ("snapshot", cases.SNAPSHOTS), ("json", cases.JSON)]:
         print(f"{kind}: {len(manifest[kind])} written; not supported:", *(n for n in wanted if n not in manifest[kind]))
 
 

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from cases import DECIDED
 from cases import VARIABLES
-from common import all_cases, claims, keys, one_engine, stored, summary, workspace
+from common import HERE, all_cases, claims, keys, one_engine, stored, summary, workspace
 
 # Results of a release that were not justified. These searches merged statements unsoundly, so they are resumed
 # and then repeated with the remaining reductions. A search for a formula reported 0 deadlocks without counting.
@@ -55,6 +55,12 @@ CLAIMS_WITH_THREADS = {
 NOW_NULL = {"check workers.pml --ltl '<>[](a == 0)'": ".deadlocks"}
 
 
+def is_since(golden, version):
+    """True of the folder of a release that has this version or a later one."""
+    rows = [line.split() for line in (HERE / "releases.txt").read_text().splitlines()]
+    return any(row[0] == golden.name and tuple(map(int, row[1].split("."))) >= version for row in rows)
+
+
 def same(found, expected):
     assert found == expected, f"{found}, expected {expected}"
 
@@ -81,8 +87,9 @@ def unpack(w, golden, name):
     tables = [(17, RESTARTED), (23, RESTARTED_LATER), (25, RESTARTED_LAST),
               (27, {"its rules of Promela": ["overlooked-scope-*"]}),
               (29, {"its rules of Promela": ["overlooked-accept"]}),
-              (31, {"its rules of Promela": ["overlooked-delayed-*"],
-                    "an #include with a macro, a comment or a continued line": ["included-[cm]*"]})]
+              (29 if is_since(golden, (1, 1, 0)) else 31, {"its rules of Promela": ["overlooked-delayed-*"]}),
+              (29 if is_since(golden, (1, 2, 0)) else 31,
+               {"an #include with a macro, a comment or a continued line": ["included-[cm]*"]})]
     return [feature for last, table in tables for feature, names in table.items()
             if version <= last and any(fnmatch.fnmatch(name, n) for n in names)][:1]
 
@@ -98,7 +105,7 @@ def check_checkpoint(w, golden, name, case, options):
     w.variables = VARIABLES.get(name, {})
     bare = " ".join([given.split()[0], *re.findall(r"--allow-c|--mpi", given)])
     is_missed = "lost" in name or ("missed" in name and golden.name != "d2d5d3e0")
-    is_missed &= golden.name not in ("24eb4b1c", "57332b51", "a8b4bc94")  # these find the errors themselves
+    is_missed &= not is_since(golden, (0, 3, 0))  # these find the errors themselves
     is_missed |= "overlooked" in name and bool(features)
     expected, reduce = case, REPEATED.get((golden.name, name))
     if reduce or (features and name != "planned" and not is_missed):  # there, a new command would share a search

@@ -87,9 +87,9 @@ def draw_options(r, numbers):
 
 
 def explore(processes):
-    """The reachable states and the assertions executed, or None if there are too many states."""
+    """The successors of each reachable state and the assertions executed, or None if there are too many states."""
     start = ((0,) * len(GLOBALS), (0,) * len(processes), (None,) * len(processes))
-    states, queue, executed = {start}, [start], set()
+    states, queue, executed = {start: []}, [start], set()
     for g, xs, ats in queue:
         for i, (_, options) in enumerate(processes):
             for n, done in [ats[i]] if ats[i] else [(n, 0) for n, o in enumerate(options) if o.guard[1](g, xs[i], ats)]:
@@ -100,12 +100,22 @@ def explore(processes):
                     h, x = effect(h, x) if effect else (h, x)
                 at = (n, last + 1) if last < len(option.steps) else None
                 state = (h, xs[:i] + (x,) + xs[i + 1:], ats[:i] + (at,) + ats[i + 1:])
+                states[g, xs, ats].append(state)
                 if state not in states:
-                    states.add(state)
+                    states[state] = []
                     queue.append(state)
         if len(states) > MAX_STATES:
             return None
-    return queue, executed
+    return states, executed
+
+
+def recurs(states, state):
+    """True if some run is in this state again and again. One that ends repeats its last state."""
+    seen, queue = set(), [state]
+    for source in queue:
+        queue += set(states[source]) - seen
+        seen.update(states[source])
+    return state in seen or not seen
 
 
 def propositions(r, processes, states):
@@ -124,7 +134,7 @@ def fill(template, chosen):
     return "".join(chosen["pqr".index(c)][0].join("()") if c in "pqr" else c for c in template)
 
 
-def judge(template, true, false, decided, chosen, letters):
+def judge(template, true, false, decided, chosen, letters, states):
     """The findings that a verified property must get."""
     dead = {p[2] for name, p in zip("pqr", chosen) if name in template and p[2]}
     if dead:
@@ -132,6 +142,9 @@ def judge(template, true, false, decided, chosen, letters):
     if decided and decided(*letters[0]):
         return {"initial"}
     found = set()
+    has_fairness = template.startswith("([] <> p) ->")
+    if has_fairness and not any(letter[0] and recurs(states, state) for state, letter in zip(states, letters)):
+        found.add("no run meets its fairness premises")
     for conditions, value in ((true, True), (false, False)):
         for condition in conditions:
             names = condition.lstrip("*").split(" && ")
@@ -164,13 +177,13 @@ def add_properties(r, model, processes, states, executed):
     for number in range(3):
         (template, *rules), (chosen, letters) = r.choice(FORMULAS), draw()
         name = f"f{number}" if number else fill(template, chosen)
-        model.findings[name] = judge(template, *rules, chosen, letters)
+        model.findings[name] = judge(template, *rules, chosen, letters, states)
         model.text += f"ltl {name} {{ {fill(template, chosen)} }}\n" if number else ""
         model.options += [] if number else ["--ltl", name, "--property", "safety,acceptance"]
     (template, true, holds), (chosen, letters) = r.choice(INVARIANTS), draw()
     if all(holds(*letter) for letter in letters) and not any(p[2] for p in chosen):
         model.options += ["--invariant", fill(template, chosen)]
-        model.findings[None] |= judge(template, true, [], None, chosen, letters)
+        model.findings[None] |= judge(template, true, [], None, chosen, letters, states)
     chosen, letters = draw()
     model.options += ["--reachable", fill("p && q", chosen)]
     model.reachable["reachable " + fill("p && q", chosen)] = any(p and q for p, q, _ in letters)

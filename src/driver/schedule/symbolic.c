@@ -193,7 +193,8 @@ static void note_open_tasks(const struct scheduler *sched) {
     return;
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
     const struct claim *claim = plan_claim(plan, &plan->task[i]);
-    if (tasks_is_open(sched->tasks, i) && plan->queries.n == 0)
+    if (tasks_is_open(sched->tasks, i) && plan->queries.n == 0 &&
+        (claim == NULL || claim->too_large == NULL))
       fprintf(plan->o->messages, "note: %s %s, so the explicit engine checks it\n",
               claim == NULL ? "safety" : claim->description,
               claim == NULL || session_may_answer(sched->tasks, i) ? "was not decided on sets"

@@ -189,6 +189,20 @@ void outcome_print_safety(const struct outcome *run, FILE *out) {
             has_deadlocks ? "deadlocks" : NULL, &(struct list){out, "", 0});
 }
 
+static bool is_too_large(const struct claim *claim) {
+  return claim->too_large != NULL || product_max_edges(claim) > PRODUCT_EDGES;
+}
+
+/* True if the model states a property that no search can check. */
+static bool has_uncheckable(const struct outcome *run) {
+  for (uint32_t i = 0; i < run->system->n_claims; i++) {
+    const struct claim *claim = &run->system->claim[i];
+    if (!claim->is_requested && is_too_large(claim) && was_searched(run, claim, true))
+      return true;
+  }
+  return run->system->n_unchecked > 0;
+}
+
 /* `name` is NULL if no option would help. */
 static void add_claim(struct list *list, const char *what, const char *name, uint32_t *named) {
   if ((*named)++ >= CHECKED_MAX_CLAIMS)
@@ -205,9 +219,8 @@ static void add_claims(const struct outcome *run, bool omits_planned, struct lis
   uint32_t named = 0;
   for (uint32_t i = 0; i < run->system->n_claims; i++) {
     const struct claim *claim = &run->system->claim[i];
-    const bool fits = claim->too_large == NULL && product_max_edges(claim) <= PRODUCT_EDGES;
     if (!claim_is_label(claim) && !was_searched(run, claim, omits_planned))
-      add_claim(list, claim->description, fits ? claim->name : NULL, &named);
+      add_claim(list, claim->description, is_too_large(claim) ? NULL : claim->name, &named);
   }
   for (uint32_t i = 0; i < ts_notes(run->system)->n_unselected; i++)
     add_claim(list, ts_notes(run->system)->unselected[i], ts_notes(run->system)->unselected[i],
@@ -262,8 +275,8 @@ void outcome_print_not_checked(const struct outcome *run, const char *label, boo
   for (uint32_t i = 0; i < run->system->n_unchecked; i++)
     add_item(&list, run->system->unchecked[i].text);
   end_list(&list);
-  if (run->system->n_unchecked > 0 && !run->ignores_unchecked &&
-      !ts_has_unchecked_start(run->system) && run->verdict != OUTCOME_VIOLATED)
+  if (has_uncheckable(run) && !run->ignores_unchecked && !ts_has_unchecked_start(run->system) &&
+      run->verdict != OUTCOME_VIOLATED)
     fputs(
         "advice      --property safety asks for no more than was checked; --claim none leaves "
         "out formulas and claims\n",

@@ -85,7 +85,7 @@ static struct product *make_product(struct arena *arena, const struct ts *system
 struct ts *ts_product_open(const struct ts *system, const struct claim *automaton,
                            struct budget *budget, const char **why) {
   *why = automaton->too_large != NULL ? automaton->too_large
-                                      : "a state of its automaton has more than 1024 edges";
+                                      : "a state of the automaton has more than 1024 edges";
   if (automaton->too_large != NULL || product_max_edges(automaton) > PRODUCT_EDGES)
     return NULL;
   *why = PRODUCT_NO_MEMORY;
