@@ -161,10 +161,12 @@ def check_only_a_trail_with_pairs_needs_their_format(t):
     alarm = "active proctype alarm() { byte k; k = 1; k = 2; at == 1; assert(false) }\nltl low { [] (at < 2) }\n"
     t.file("m.dve", RING_IN_DVE.format(n=40))
     for n in 3, 40:
-        for words in [ring(t, n, more=alarm), "--reduce", "merge"], ["m.pml", "--reduce", "merge", "--cycles", "ndfs"], \
-                [t.file("n.pml", (t.folder / "m.pml").read_text().replace("false", "true")), "--reduce", "merge"], \
-                ["m.dve", "--ltl", f"({fair_links(range(n))}) -> []<> (at == 39)", "--invariant", "at < 2",
-                 "--property", "safety"]:
+        ring(t, n, more=alarm)
+        t.file("n.pml", (t.folder / "m.pml").read_text().replace("false", "true"))
+        formula = f"({fair_links(range(n))}) -> []<> (at == 39)"
+        for words in (["m.pml", "--reduce", "merge"], ["m.pml", "--reduce", "merge", "--cycles", "ndfs"],
+                      ["n.pml", "--reduce", "merge"],
+                      ["m.dve", "--ltl", formula, "--invariant", "at < 2", "--property", "safety"]):
             t.run("check", *words, "--trail", f"{n}.trail", "--force", status=1)
             assert (t.folder / f"{n}.trail").read_text().startswith("cairn trail 7\n"), words
             assert t.run("trail", words[0], f"{n}.trail").stderr == ""
