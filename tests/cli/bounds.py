@@ -79,6 +79,7 @@ LIMITS = [
     Limit("size of an automaton", m.automaton_states_of_formula, 4096, 3, "more than 4096 states", True),
     Limit("size of an automaton", m.hoa_states, 4096, 2, "more than 4096 states", True),
     Limit("size of an automaton", m.hoa_edges, 65536, 2, "or 65536 edges", True),
+    Limit("edges from one state", m.hoa_edges_of_a_state, 1024, 2, "more than 1024 edges"),
     Limit("terms of an acceptance", m.hoa_terms, 256, 2, "more than 256 alternatives"),
     Limit("terms of an acceptance", m.hoa_streett_pairs, 8, 2, "more than 256 alternatives"),
     Limit("cubes in a HOA label", m.hoa_cubes, 64, 2, "too complex"),

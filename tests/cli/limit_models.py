@@ -325,6 +325,13 @@ def hoa_edges(n):
                                   for k in range(n // 1024 + (i < n % 1024))) for i in range(1024)))
 
 
+def hoa_edges_of_a_state(n):
+    """Each leads to a state that repeats a letter of its own."""
+    letter = {i: "&".join("!" * (1 - (i >> k & 1)) + str(k) for k in range(11)) for i in range(1, n + 1)}
+    return with_automaton(n + 1, 11, "1 Inf(0)", "State: 0 " + " ".join(f"[{letter[i]}] {i}" for i in letter) +
+                          "".join(f"\nState: {i} [{letter[i]}] {i} {{0}}" for i in letter))
+
+
 def hoa_terms(n):
     pairs = [f"(Fin({a}) & Inf({20 + b}))" for a in range(20) for b in range(20)]
     return with_automaton(1, 1, "40 " + " | ".join(pairs[:n]), "State: 0 [0] 0 {20}")
