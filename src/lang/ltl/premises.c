@@ -16,6 +16,7 @@
 #include "lang/ltl/on_lasso.h"
 #include "lang/ltl/rewrite.h"
 #include "lang/ltl/short_circuit.h"
+#include "lang/ltl/translate.h"
 
 #include "base/bits.h"
 
@@ -23,8 +24,9 @@ enum {
   MAX_CUBES = 1024, /* bounds a trigger or a response */
   MAX_PAIRS = 256,  /* bounds one part of a formula */
   MAX_LISTED = 5,   /* premises that premises_translate() takes */
-  MAX_DOUBLING = 6, /* see is_cheap() */
-  MAX_TRIED = 256   /* bounds the cost of a translation that may be of no use */
+  MAX_DOUBLING = 6, /* see cost_of() */
+  MAX_REDUCED = 9,  /* up to this cost, a formula is translated whole on trial */
+  MAX_TRIED = 256   /* and up to this one, it is tested for being a tautology */
 };
 
 /* [] <> trigger -> [] <> response */
@@ -271,14 +273,26 @@ static void attach_premises(struct finder *d, const struct ltl_node *formula,
   claim->whole = whole;
 }
 
-/* A premise with a trigger triples the edges of the translation. Another doubles them, but only
- * the first MAX_DOUBLING do, since the translation awaits more of them in turn. */
-static bool is_cheap(const struct finder *d) {
+/* The factor by which the premises multiply the edges of the translation, or some number above
+ * MAX_TRIED. One with a trigger triples them. Another doubles them, but the translation awaits
+ * more than MAX_DOUBLING of these in turn. */
+static uint32_t cost_of(const struct finder *d) {
+  const uint32_t n = MIN_OF(d->premises.n, d->n_triggers + MAX_DOUBLING);
   uint32_t cost = 1;
-  for (uint32_t i = 0;
-       i < MIN_OF(d->premises.n, d->n_triggers + MAX_DOUBLING) && cost <= MAX_TRIED; i++)
+  for (uint32_t i = 0; i < n && cost <= MAX_TRIED; i++)
     cost *= i < d->n_triggers ? 3 : 2;
-  return cost <= MAX_TRIED;
+  return cost;
+}
+
+/* It leaves out the simulations and the degeneralisation, which take most of the time. */
+static bool is_tautology(struct arena *arena, const struct ltl_node *formula) {
+  const struct translate_options o = {.negated = true,
+                                      .steps = TRANSLATE_REWRITE | TRANSLATE_SUSPEND |
+                                               TRANSLATE_CLEAN,
+                                      .acceptance = TRANSLATE_GENERALISED};
+  const char *why = NULL;
+  const struct buchi *b = translate(arena, formula, &o, &why);
+  return b != NULL && b->n_edges == 0;
 }
 
 /* True if the translation of the whole formula is cheap, and needs no search for cycles. That
@@ -287,7 +301,9 @@ static bool is_cheap(const struct finder *d) {
 static bool is_better_whole(const struct finder *d, const struct ltl_node *formula) {
   struct claim whole = {0};
   const char *why = NULL;
-  return is_cheap(d) && ltl_claim_make(d->arena, formula, &whole, &why) && !whole.has_cycles;
+  const uint32_t cost = cost_of(d);
+  return (cost <= MAX_REDUCED || (cost <= MAX_TRIED && is_tautology(d->arena, formula))) &&
+         ltl_claim_make(d->arena, formula, &whole, &why) && !whole.has_cycles;
 }
 
 /* One premise `[] <> p` is translated, since that costs no more than the search for it would,
