@@ -211,14 +211,31 @@ def check_what_is_no_premise_is_translated(t):
     for engine in ENGINES:
         t.check("m.pml", "--ltl", "(([]<> a && []<> b) -> []<> c) -> <> c", *engine, status=1)
         t.check("m.pml", "--ltl", "(([]<> a || []<> b) -> []<> c) -> <> c", *engine)
+        for shown in "ab":
+            t.check("m.pml", "--ltl", f"([]<> {shown} && (([]<> a && []<> b) -> []<> c)) -> <> c", *engine, status=1)
+
+
+def check_a_fair_cycle_is_found_within_an_unfair_component(t):
+    """It avoids x == 1, and Q is disabled in one of its states."""
+    options = ["x == 0 -> x = 1", "x == 1 -> x = 2", "x == 2 -> x = 0", "x == 0 -> x = 2"]
+    for order in options, options[::-1]:
+        t.file("m.pml", "byte x;\nactive proctype P() { end: do" + "".join(f" :: d_step {{ {o} }}" for o in order) +
+               " od }\nactive proctype Q() { d_step { x == 2 -> x = 9 } }\n")
+        words = ["m.pml", "--ltl", "([]<> (x == 2) && ([]<> (x == 1) -> []<> (x == 9))) -> <> (x == 9)"]
+        for engine in ["--plan", "none"], ["--engine", "symbolic"]:
+            t.check(*words, *engine, status=1)
+            t.check(*words, *engine, "--fairness", "weak", status=1)
+            t.check(*words, *engine, "--fairness", "strong")
 
 
 def check_a_reduction_keeps_what_premises_read(t):
     """Only the premises read a and b, and only one order of the steps has both set."""
-    t.file("m.pml", "bit a, b; byte tried, passed;\nactive proctype P() { do :: a = 1; a = 0 od }\n"
-           "active proctype Q() { do :: b = 1; b = 0 od }\n"
+    t.file("m.pml", "bit a, b; byte tried, passed;\n"
+           "active proctype P() { bit k; do :: k = 1; a = 1; a = 0; k = 0 od }\n"
+           "active proctype Q() { bit k; do :: k = 1; b = 1; b = 0; k = 0 od }\n"
            f"ltl never_both {{ ({fair_links(range(1, 40))} && []<> (a && b) && []<> (a && !b)) -> <> (tried == 1) }}\n")
-    t.check("m.pml", "--claim", "never_both", "--reduce", "auto", status=1)
+    for reduction in "auto", "por", "por:always":
+        t.check("m.pml", "--claim", "never_both", "--reduce", reduction, status=1)
 
 
 def check_an_error_in_a_premise_is_an_error_of_the_model(t):
