@@ -276,9 +276,16 @@ def block_propositions(n):
     return WHEEL + "ltl f { " + each(n, "[] (x != 10 + @)", " && ") + " }\n"
 
 
+def premises(n):
+    """One more than the limit is translated with the conclusion, which has no proposition to spare."""
+    groups = [" && ".join(f"[] <> (x != 100 + {i})" for i in range(k, min(k + 32, n))) for k in range(0, n, 32)]
+    return WHEEL + "ltl f { ((" + ") && (".join(groups) + ")) -> (" + each(64, "[] (x != 10 + @)", " && ") + ") }\n"
+
+
 def eventualities(n):
-    """The negation has n of them, over fewer propositions."""
-    return with_formula(" || ".join(f"<> [] {'!' * (i % 2)}(x != 10 + {i // 2})" for i in range(n)))
+    """The negation has n of them, over fewer propositions. Under `&&`, they are no premises."""
+    many = " || ".join(f"<> [] {'!' * (i % 2)}(x != 10 + {i // 2})" for i in range(n))
+    return with_formula(f"({many}) && x != 9")
 
 
 def automaton_states_of_formula(n):
@@ -316,6 +323,13 @@ def hoa_edges(n):
     return with_automaton(1024, 1, "1 Inf(0)", "\n".join(
         f"State: {i} " + " ".join(f"[0] {(i + k + 1) % 1024}{' {0}' * (i == 0)}"
                                   for k in range(n // 1024 + (i < n % 1024))) for i in range(1024)))
+
+
+def hoa_edges_of_a_state(n):
+    """Each leads to a state that repeats a letter of its own."""
+    letter = {i: "&".join("!" * (1 - (i >> k & 1)) + str(k) for k in range(11)) for i in range(1, n + 1)}
+    return with_automaton(n + 1, 11, "1 Inf(0)", "State: 0 " + " ".join(f"[{letter[i]}] {i}" for i in letter) +
+                          "".join(f"\nState: {i} [{letter[i]}] {i} {{0}}" for i in letter))
 
 
 def hoa_terms(n):
