@@ -150,15 +150,11 @@ static struct driver *check_aside(const struct options *o, const struct driver *
 static void check_plainly(const struct driver_request *request, struct driver *weak) {
   const double now = clock_now(), spent = now - weak->job.stop.began;
   struct driver *d = check_aside(request->options, weak, now + MAX_OF(spent, PLAIN_SECONDS));
-  size_t size = 0;
   if (d == NULL)
     return;
-  FILE *out = open_memstream(&weak->plain_sentence, &size);
-  if (out != NULL) {
-    outcome_print_sentence(d->outcome, out);
-    fclose(out);
+  weak->plain_sentence = outcome_text(d->outcome, outcome_print_sentence);
+  if (weak->plain_sentence != NULL)
     weak->outcome->plain = (struct outcome_plain){weak->plain_sentence, d->outcome->verdict};
-  }
   driver_close(d);
 }
 

@@ -309,6 +309,18 @@ void outcome_print_verdict(const struct outcome *, FILE *, bool color);
 void outcome_print_sentence(const struct outcome *, FILE *);
 /* The end of that sentence: what it assumes about C code and the memory model. */
 void outcome_print_caveats(const struct outcome *, FILE *);
+/* What such a function prints. The caller frees it. NULL if memory has run out. */
+static inline char *outcome_text(const struct outcome *run,
+                                 void (*print)(const struct outcome *, FILE *)) {
+  char *text = NULL;
+  size_t size = 0;
+  FILE *out = open_memstream(&text, &size);
+  if (out != NULL) {
+    print(run, out);
+    fclose(out);
+  }
+  return text;
+}
 /* What text for people adds to that sentence, such as " (deadlock)"; or "". JSON omits it. */
 const char *outcome_remark(const struct outcome *);
 #define OUTCOME_DEADLOCK " (deadlock)"

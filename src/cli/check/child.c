@@ -348,16 +348,10 @@ static void set_missing_reply(struct arena *arena, struct child *reply, int stat
                                .model = reply->o->operand[0],
                                .verdict = OUTCOME_INCONCLUSIVE,
                                .reason = reply->text[CHILD_SENTENCE]};
-  char *json = NULL;
-  size_t size = 0;
-  FILE *out = open_memstream(&json, &size);
-  if (out == NULL) {
+  char *json = outcome_text(&lost, outcome_write_json);
+  if (json == NULL)
     arena_fail(arena);
-  } else {
-    outcome_write_json(&lost, out);
-    fclose(out);
-  }
-  reply->text[CHILD_JSON] = arena_text(arena, json, size);
+  reply->text[CHILD_JSON] = arena_printf(arena, "%s", json);
   free(json);
 }
 

@@ -201,13 +201,7 @@ static bool is_error_of_claim(const struct ts_shape *product,
 
 static const char *text_of(struct arena *arena, const struct outcome *outcome,
                            void (*print)(const struct outcome *, FILE *)) {
-  char *text = NULL;
-  size_t size = 0;
-  FILE *out = open_memstream(&text, &size);
-  if (out != NULL) {
-    print(outcome, out);
-    fclose(out);
-  }
+  char *text = outcome_text(outcome, print);
   const char *kept = text == NULL ? "" : arena_text(arena, text, strlen(text));
   free(text);
   return kept;

@@ -188,13 +188,7 @@ void junit_write_suite(const struct outcome *run, FILE *out) {
   const uint32_t n = tests_expectations(run)
                          ? run->expectations.n
                          : run->n_claims + run->n_answers + (needs_overall(run) ? 1 : 0);
-  char *sentence = NULL;
-  size_t size = 0;
-  FILE *text = open_memstream(&sentence, &size);
-  if (text != NULL) {
-    outcome_print_sentence(run, text);
-    fclose(text);
-  }
+  char *sentence = outcome_text(run, outcome_print_sentence);
   write_suite(run, n, sentence == NULL ? "" : sentence, out);
   free(sentence);
 }
