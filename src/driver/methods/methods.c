@@ -234,8 +234,7 @@ static const char *read_order(struct methods *m, struct loaded *l, const char *t
                           text, kind->name, kind->argument);
   /* No search has more levels or states than this, and sums must not overflow. */
   for (uint32_t i = 0; i < kind->n_parameters; i++)
-    if (search->order.parameter[i] > UINT32_MAX)
-      search->order.parameter[i] = UINT32_MAX;
+    search->order.parameter[i] = MIN_OF(search->order.parameter[i], UINT32_MAX);
   if (*rest != '\0')
     return arena_printf(l->arena, "--order %.60s: too many parameters for %s", text,
                         kind->name);

@@ -23,7 +23,8 @@
 
 #include "lang/ltl/mistakes.h"
 
-#include <ctype.h>
+#include "base/ascii.h"
+
 #include <string.h>
 
 /* The maximum nesting depth of parentheses and unary operators. */
@@ -48,7 +49,7 @@ static const struct net_term *fail(struct parse *p, const char *from, const char
 }
 
 static void skip_blanks(struct parse *p) {
-  while (p->at < p->end && isspace((unsigned char)*p->at))
+  while (p->at < p->end && ascii_is_space(*p->at))
     p->at++;
 }
 
@@ -56,7 +57,7 @@ static void skip_blanks(struct parse *p) {
  * special spaces in UTF-8. */
 static bool is_name_char(char c) {
   const unsigned char byte = (unsigned char)c;
-  return isalnum(byte) || c == '_' || c == '.' ||
+  return ascii_is_name_part(c) || c == '.' ||
          (byte >= 0x80 && byte != 0xC2 && byte != 0xE2 && byte != 0xEF);
 }
 
@@ -117,7 +118,7 @@ static const char *read_name(struct parse *p) {
   if (to == from)
     return NULL;
   const char *close = to;
-  while (close < p->end && *close != '>' && !isspace((unsigned char)*close))
+  while (close < p->end && *close != '>' && !ascii_is_space(*close))
     close++;
   if (to < p->end && *to == '<' && close < p->end && *close == '>') {
     const char *name = name_to(p, from, close + 1);
@@ -250,7 +251,7 @@ static const struct net_term *read_fireable(struct parse *p) {
 static const struct net_term *read_number(struct parse *p) {
   const char *from = p->at;
   int64_t value = 0;
-  for (; p->at < p->end && isdigit((unsigned char)*p->at); p->at++) {
+  for (; p->at < p->end && ascii_is_digit(*p->at); p->at++) {
     value = 10 * value + (*p->at - '0');
     if (value > INT64_MAX / 20)
       return fail(p, from, "this number is too large");
@@ -294,7 +295,7 @@ static const struct net_term *read_unary(struct parse *p) {
     term = read_fireable(p);
   else if (consume(p, "bounded"))
     term = read_bounded(p);
-  else if (p->at < p->end && isdigit((unsigned char)*p->at))
+  else if (p->at < p->end && ascii_is_digit(*p->at))
     term = read_number(p);
   else
     term = read_place(p);

@@ -4,7 +4,8 @@
  */
 #include "lang/promela/text/token.h"
 
-#include <ctype.h>
+#include "base/ascii.h"
+
 #include <string.h>
 
 struct keyword {
@@ -113,10 +114,9 @@ bool promela_token_is(const struct promela_token *token, const char *text) {
 static bool would_fuse(const struct promela_token *a, const struct promela_token *b) {
   if (a->length == 0 || b->length == 0 || a->text + a->length == b->text)
     return false;
-  const unsigned char left = (unsigned char)a->text[a->length - 1];
-  const unsigned char right = (unsigned char)b->text[0];
-  if (isalnum(left) || left == '_')
-    return isalnum(right) || right == '_';
+  const char left = a->text[a->length - 1], right = b->text[0];
+  if (ascii_is_name_part(left))
+    return ascii_is_name_part(right);
   return (left == right && strchr("+-&|/", left) != NULL) || (left == '/' && right == '*');
 }
 
