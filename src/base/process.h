@@ -14,7 +14,7 @@
 struct process_program {
   char *const *argument;    /* NULL-terminated; the first is looked up in our PATH */
   char *const *environment; /* NULL-terminated; NULL: ours */
-  const char *folder;       /* in which it runs; NULL: ours */
+  const char *folder;       /* its working directory; NULL: ours */
   int stream[3];            /* its standard input, output and error; -1: /dev/null */
   bool has_group;           /* it leads a process group, which the terminal does not signal */
   uint64_t cpu_seconds, memory_bytes, file_bytes; /* limits per process; 0: none */

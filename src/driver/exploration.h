@@ -16,7 +16,7 @@
 struct exploration {
   /* Set by the caller; all others begin as zero. */
   struct loaded *original;          /* compiled without reductions and monitor */
-  const struct ts_monitor *monitor; /* or NULL */
+  const struct ts_monitor *monitor; /* may be NULL */
   const uint32_t *claim;            /* indices of the claims whose atoms the client reads */
   uint32_t n_claims;
   double deadline;      /* or 0 */

@@ -41,7 +41,7 @@ struct mutation {
   uint32_t atomic_first, atomic_end; /* the tokens of the atomic sequence around it; or 0 */
   uint32_t effect;                   /* 1 + the index of the only effect that changes; or 0 */
   bool is_deterministic;             /* the atomic sequence around it is a d_step */
-  bool changes_control; /* in a way that the guards and effects of its edges do not show */
+  bool changes_control; /* control flow changes beyond its edges' guards and effects */
   bool is_property;     /* this use is part of a property, so the span must not change */
   bool is_incidental;   /* this use changes only if another one does, as in an initialiser */
   bool is_macro_call;

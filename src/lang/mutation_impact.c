@@ -39,8 +39,7 @@ struct analysis {
     uint32_t n, capacity;
   } work;
   unsigned readers;
-  int64_t *scans; /* of all edges that may still be made; if it gets negative, the analysis
-                     gives up */
+  int64_t *scans; /* the scans of all edges that are left; below 0, the analysis gives up */
   uint32_t inner_first, inner_end; /* the guards of these edges do not count as readers */
 };
 

@@ -76,7 +76,7 @@ struct net_final { /* a marking in which the net may stop */
 struct net {
   struct arena *arena;
   const char *name; /* file name */
-  uint64_t hash;    /* covers the text */
+  uint64_t hash;    /* covers the text and the claims */
   uint32_t n_places, n_transitions, n_place_groups, n_transition_groups;
   struct net_place *place;
   struct net_transition *transition;

@@ -120,7 +120,7 @@ struct search {
   bool has_spilled;            /* search_spill() has acted, or tried to */
   struct search_found found;   /* locates result->error */
   struct ts_event *kept_trail; /* the trail of an error that an earlier one may still replace */
-  bool holds_error_node;       /* in the tree, until there is memory for the trail */
+  bool holds_error_node;       /* the tree keeps it until the trail fits into memory */
   struct ts_trail_requests *requests; /* the model's code asks for trails here; or NULL */
   uint64_t watched; /* the observer's conditions that have not been false yet */
   /* In a partition: by condition, the first state in which it was false. Otherwise NULL. */

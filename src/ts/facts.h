@@ -28,7 +28,7 @@ struct ts_local {
 
 struct ts_dead_slots {
   uint32_t first, n;
-  bool is_own; /* they belong to the process, and so are shifted */
+  bool is_own; /* the slots belong to the process, and so are shifted */
 };
 
 /* The values of dead slots have no effect. The instances of a template share the arrays. */

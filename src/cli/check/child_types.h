@@ -40,7 +40,7 @@ struct child_head {
   struct number states;     /* `stored` as text, also beyond 64 bits */
   bool is_abstract;         /* some proof has not counted the model's states */
   bool may_lack_memory;     /* more might have decided what it has left undecided */
-  bool skips_deadlocks;     /* they are errors, but only formulas were checked */
+  bool skips_deadlocks;     /* deadlocks are errors, but only formulas were checked */
   bool has_withheld_trail;
   bool is_void;     /* its rank may have had other files, so rank 0 must repeat it */
   bool was_cut_off; /* by child_stop_if_short_of_cores() */

@@ -45,7 +45,7 @@ struct check {
 struct side_by_side {
   struct arena *arena;
   const struct cluster *cluster; /* may be NULL */
-  uint32_t *free_rank;           /* with that: a stack of `free_cores` */
+  uint32_t *free_rank;           /* with a cluster: a stack of `free_cores` idle ranks */
   struct children children;
   struct check *check;
   enum side_by_side_end end;

@@ -44,7 +44,7 @@ struct swarm {
   struct member *member;
   struct pool *pool;
   _Atomic uint64_t min_work; /* the least work of a run that has ended the swarm */
-  atomic_bool is_stopped;    /* the caller's progress() has returned false */
+  atomic_bool is_stopped;    /* progress() has returned false, or a rank was interrupted */
   uint32_t n_over;           /* the runs of other ranks that are known to be over */
   double began;
   pthread_t caller;

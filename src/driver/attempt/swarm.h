@@ -12,7 +12,7 @@ struct swarm_wave {
   const struct search_options *options; /* as for run 0; any visitor is a struct visitor */
   struct budget *budget;
   uint32_t first, n;   /* index of the first run; number of runs */
-  struct ranks *ranks; /* or NULL */
+  struct ranks *ranks; /* those that make the runs; NULL: threads do */
 };
 
 /* The result of a run that lacked the memory to start, or to be collected. */

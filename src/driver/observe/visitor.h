@@ -11,7 +11,7 @@ struct visitor {
   struct net_survey *survey;
   struct net_queries *queries; /* NULL: none are answered by this search */
   bool is_of_product;          /* the states have a claim's part before the marking */
-  struct net_samples *samples; /* or NULL */
+  struct net_samples *samples; /* may be NULL */
   struct search_summary summary;
 };
 

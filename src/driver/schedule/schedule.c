@@ -57,7 +57,7 @@ struct leader {
   struct job_tasks *tasks;
   uint32_t task;
   struct job_run run;
-  uint32_t waiting;     /* the tasks that waited when it began */
+  uint32_t waiting;     /* the other tasks that waited when it began */
   double overtime;      /* when overtime begins; 0: never, or it is over */
   uint64_t shared_cost; /* its likely cost when it last shared its core */
   bool has_rounds;      /* a round has been held */

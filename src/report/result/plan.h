@@ -35,7 +35,7 @@ struct plan_report {
   const char *covered;
   uint64_t n_covered;
   bool covers_all;
-  bool favours_sets; /* they were all, or far more than the explicit search has reached */
+  bool favours_sets; /* `covered` is all states, or far more than the explicit search's */
   bool has_trail, is_shortest;
   const struct plan_obstacle *obstacle;
   uint32_t n_obstacles;

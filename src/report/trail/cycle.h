@@ -16,7 +16,7 @@ struct cycle_idler {
   uint32_t enabled; /* the number of the cycle's states in which it is enabled */
   bool has_ended;
   bool is_waiter; /* it is among `resting` of struct cycle */
-  bool is_exempt; /* from fairness; known only if it is enabled in some state */
+  bool is_exempt; /* fairness ignores it; known only if it is enabled in some state */
 };
 
 struct cycle {
