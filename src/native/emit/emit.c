@@ -108,16 +108,20 @@ static void emit_initial(struct emit *e) {
 
 /* ---- properties ---- */
 
+/* Declares `run` in a function that takes no step. */
+static void emit_empty_run(struct emit *e) {
+  emit_line(e, "struct run nothing, *const run = &nothing;");
+  emit_line(e, "memset(run, 0, sizeof *run);");
+  emit_init_fragments(e, "run->");
+}
+
 /* Prints violated(). If the initial values raise a model error, property 0 reports it. */
 static void emit_violated(struct emit *e) {
   emit_line(e, "\nstatic uint32_t violated(const struct ts *ts, const uint8_t *s, uint32_t "
                "length, uint32_t from,\n                         uint32_t *fault) {");
   e->depth = 1;
-  if (e->has_frames) {
-    emit_line(e, "struct run nothing, *const run = &nothing;");
-    emit_line(e, "memset(run, 0, sizeof *run);");
-    emit_init_fragments(e, "run->");
-  }
+  if (e->has_frames)
+    emit_empty_run(e);
   if (e->failed_start > 0)
     emit_line(e, "if (from == 0) return *fault = %uu, 0;", e->failed_start - 1);
   emit_line(e, "*fault = TS_NONE;");
@@ -154,11 +158,8 @@ static void emit_atoms(struct emit *e, const char *name, uint32_t first) {
             "uint32_t which,\n                     uint32_t *fault) {",
             name);
   e->depth = 1;
-  if (e->has_frames) {
-    emit_line(e, "struct run nothing, *const run = &nothing;");
-    emit_line(e, "memset(run, 0, sizeof *run);");
-    emit_init_fragments(e, "run->");
-  }
+  if (e->has_frames)
+    emit_empty_run(e);
   emit_line(e, "switch (which) {");
   for (uint32_t i = first; i < e->model->atoms.n && i < first + ATOMS_TOGETHER; i++) {
     struct emit_context in = emit_context("s", "s");
@@ -210,9 +211,7 @@ static void emit_change(struct emit *e) {
                "uint32_t which) {");
   e->depth = 1;
   emit_line(e, "const uint8_t *const s = row;");
-  emit_line(e, "struct run nothing, *const run = &nothing;");
-  emit_line(e, "memset(run, 0, sizeof *run);");
-  emit_init_fragments(e, "run->");
+  emit_empty_run(e);
   emit_line(e, "switch (which) {");
   for (uint32_t i = 0; i < e->model->changes.n; i++) {
     struct emit_context in = emit_context("s", "row");
@@ -238,11 +237,8 @@ static void emit_measure(struct emit *e) {
             "\nstatic int32_t measure(const struct ts *ts, const uint8_t *s, uint32_t length, "
             "uint32_t which) {");
   e->depth = 1;
-  if (e->has_frames) {
-    emit_line(e, "struct run nothing, *const run = &nothing;");
-    emit_line(e, "memset(run, 0, sizeof *run);");
-    emit_init_fragments(e, "run->");
-  }
+  if (e->has_frames)
+    emit_empty_run(e);
   emit_line(e, "switch (which) {");
   for (uint32_t i = 0; i < e->model->n_measures; i++) {
     struct emit_context in = emit_context("s", "s");
