@@ -236,9 +236,13 @@ def check_a_lasso_closes_on_the_real_values(t):
 
 
 def check_a_checkpoint_keeps_the_rules(t):
-    words = ["-D", "LOCKERS=1", "--engine", "symbolic"]
+    mixers = """byte a[4];
+    active [4] proctype Mix() {
+      do :: d_step { a[_pid % 4] = (a[_pid % 4] * 5 + a[(_pid + 1) % 4] * 3 + a[(_pid + 3) % 4] + 1) % 9;
+                     assert(a[_pid % 4] < 9) } od
+    }"""
     t.environment["CAIRN_SYMBOLIC"] = "zero"
-    whole = t.check(t.file("m.pml", LOCKERS), *words, "--checkpoint", "c,0.02", "--no-audit")
+    whole = t.check(t.file("m.pml", LEFTOVER % "skip" + mixers), *SETS, "--checkpoint", "c,0.02", "--no-audit")
     t.environment["CAIRN_SYMBOLIC"] = ""
     rest = t.check("m.pml", "--resume", "c", "--engine", "symbolic")
     assert rest["sets"]["zeroed"] == whole["sets"]["zeroed"] > 0 and rest["audit"]["passed"], rest["sets"]
