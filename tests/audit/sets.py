@@ -80,7 +80,7 @@ def check_the_audit_catches_wrong_hiding_and_zeroing(t):
     data = """byte now, due, item; bit used;
     active proctype Tick() { do :: now < 9 -> now++ :: due = now + 1 :: now > due -> now = 0 od }
     active proctype Use() { do :: d_step { used = 1; item = now } :: d_step { used && item < 99 -> used = 0 } od }"""
-    for words, (fault, model, options) in itertools.product(("hide", "zero"), [CASES[0], CASES[2], CASES[4]]):
+    for words, (fault, model, options) in itertools.product(("hide", "zero"), [CASES[0], CASES[2], CASES[3]]):
         t.environment.update(CAIRN_FAULT=fault, CAIRN_SYMBOLIC=words)
         options = [t.file("m.pml", model + data), "--engine", "symbolic", "--no-deadlock", *options]
         answer, _ = check(t, *options, "--no-audit", status=0)

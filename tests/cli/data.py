@@ -238,8 +238,8 @@ def check_a_lasso_closes_on_the_real_values(t):
 def check_a_checkpoint_keeps_the_rules(t):
     mixers = """byte a[4];
     active [4] proctype Mix() {
-      do :: d_step { a[_pid % 4] = (a[_pid % 4] * 5 + a[(_pid + 1) % 4] * 3 + a[(_pid + 3) % 4] + 1) % 9;
-                     assert(a[_pid % 4] < 9) } od
+      do :: d_step { a[_pid % 4] = (a[_pid % 4] * 5 + a[(_pid + 1) % 4] * 3 + a[(_pid + 3) % 4] + 1) % 13;
+                     assert(a[_pid % 4] < 13) } od
     }"""
     t.environment["CAIRN_SYMBOLIC"] = "zero"
     whole = t.check(t.file("m.pml", LEFTOVER % "skip" + mixers), *SETS, "--checkpoint", "c,0.02", "--no-audit")
