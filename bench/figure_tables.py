@@ -13,7 +13,7 @@ import public
 import scaling
 from least_memory import METHODS, MODELS
 
-HEAD = "# make figures: "  # begins the first line of a file of results, before the date and the conditions
+HEAD = "# make figures ONLY="  # begins a file of results, before its benchmark, its date and its conditions
 AGAIN = "# again: "  # begins a line with the model, the method and the conditions of an entry that was measured later
 BLOCK = re.compile(r"^(<!-- figures:([\w-]+) -->\n).*?^(<!-- end -->)$", re.MULTILINE | re.DOTALL)
 PAGE = "docs/background/measurements.md"
@@ -24,18 +24,17 @@ Row = dict[str, str]
 
 
 class Results:
-    """The files in a folder. Those of `make figures` must all come from one call of it."""
+    """The files in a folder."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        self.head = self.head_of("hard")
+        self.heads_read: dict[str, None] = {}  # the first lines of the files that rows() has read, in order
 
     def head_of(self, name: str) -> str:
         return (self.folder / f"{name}.tsv").read_text(encoding="utf-8").partition("\n")[0]
 
     def rows(self, name: str, **wanted: str) -> list[Row]:
-        if not self.head.startswith(HEAD) or self.head_of(name) != self.head:
-            sys.exit(f"error: {name}.tsv and hard.tsv in {self.folder} are not from one run: run `make figures`")
+        self.heads_read[self.head_of(name).removeprefix(HEAD)] = None
         return [row for row in public.rows_of(self.folder / f"{name}.tsv") if wanted.items() <= row.items()]
 
     def separate_rows(self, name: str) -> list[Row]:
@@ -78,7 +77,9 @@ def origin(head: str) -> str:
 
 
 def conditions(results: Results) -> str:
-    return f"`make figures` measured them {origin(results.head.removeprefix(HEAD))}."
+    heads = (results.head_of(file.stem) for file in sorted(results.folder.glob("*.tsv")))
+    machines = dict.fromkeys(head.split("; ", 2)[2] for head in heads if head.startswith(HEAD))
+    return f"`make figures` ran on {' and on '.join(machines)}."
 
 
 def time_to_verdict(results: Results) -> str:
@@ -320,6 +321,17 @@ TABLES: dict[str, Callable[[Results], str]] = {
     "reports": reports}
 
 
+def with_caption(name: str, results: Results) -> str:
+    """A table, and the commits and benchmarks of `make figures` that it rests on."""
+    results.heads_read.clear()
+    text = TABLES[name](results)
+    by_commit: dict[str, list[str]] = {}
+    for head in results.heads_read:
+        by_commit.setdefault(head.split("; ")[1], []).append(head.partition(":")[0])
+    captions = [f"`make figures ONLY={','.join(names)}` at {commit}" for commit, names in by_commit.items()]
+    return f"{text}\n\nMeasured by {', and '.join(captions)}." if captions else text
+
+
 def fill(page: str, results: Results) -> str:
     """The text of a page, with each of its tables made anew."""
-    return BLOCK.sub(lambda block: f"{block[1]}\n{TABLES[block[2]](results)}\n\n{block[3]}", page)
+    return BLOCK.sub(lambda block: f"{block[1]}\n{with_caption(block[2], results)}\n\n{block[3]}", page)

@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 """Measures the figures of the READMEs and of the manual, and writes their tables.
 
-    bench/figures.py [--cairn PROGRAM] [--folder FOLDER]
+    bench/figures.py [--cairn PROGRAM] [--folder FOLDER] [BENCHMARK...]
     bench/figures.py [--cairn PROGRAM] --again MODEL METHOD
     bench/figures.py --tables | --check
 
-The benchmarks run in turn, for up to three hours, and need an idle machine with two cores or more. The checkout
-must have no changes, because every file of results names the commit. Results collect in FOLDER (build/figures), so an
-interrupted run continues. They replace those in bench/results only when all are there.
+The line below each table names its benchmark. Without a name all run in turn, for up to three hours. They need an idle
+machine with two cores or more. The checkout must have no changes, because every file of results names the commit.
+Results collect in FOLDER (build/figures), so an interrupted run continues. They replace those in bench/results only
+when all are there.
 
 --again measures only one entry of the table of least memory, and stores it with its own commit.
 --tables only writes the tables from bench/results, and --check fails if that would change a page.
@@ -85,18 +86,18 @@ def fences(run: Run) -> None:
 # Each writes TSV files into the folder of its run. The shortest come first, so that a broken setup shows soon.
 BENCHMARKS: dict[str, Callable[[Run], None]] = {
     "fences": fences,
-    "deep errors": lambda run: run.script("bench/deep_errors.py", "--tsv", "deep-errors.tsv"),
+    "deep-errors": lambda run: run.script("bench/deep_errors.py", "--tsv", "deep-errors.tsv"),
     "nets": lambda run: run.script("tests/pnml/contest.py", "--only", "large", "--tsv", "contest.tsv"),
     "plan": lambda run: run.script("bench/plan.py", "--tsv", "plan.tsv"),
     "promela": promela,
     "ranks": lambda run: run.script("bench/ranks.py", "--seconds", "5", "--tsv", "ranks.tsv",
                                     "--message-tsv", "ranks-message.tsv"),
     "threads": lambda run: run.script("bench/threads.py", "--repeat", "1", "--folder", ".", "speed", "ranks", "spin"),
-    "event rate": lambda run: run.script("bench/event_rate.py", "--mode", "plan", "--tsv", "event-rate.tsv"),
+    "event-rate": lambda run: run.script("bench/event_rate.py", "--mode", "plan", "--tsv", "event-rate.tsv"),
     "scaling": lambda run: run.script("bench/scaling.py", "--seconds", "15", "--memory", "16G", "--tsv", "scaling.tsv",
                                       "--cores", "2", "--cores", "4", "--cores", "16", *SCALING_CHECKS),
-    "full memory": lambda run: run.script("bench/full_memory.py", "--tsv", "full-memory.tsv"),
-    "least memory": lambda run: run.script("bench/least_memory.py", "--tsv", "least-memory.tsv", "--folder",
+    "full-memory": lambda run: run.script("bench/full_memory.py", "--tsv", "full-memory.tsv"),
+    "least-memory": lambda run: run.script("bench/least_memory.py", "--tsv", "least-memory.tsv", "--folder",
                                            "../../least-memory-runs"),
     "hard": lambda run: run.script("bench/hard.py", "--tsv", "hard.tsv"),
 }
@@ -118,23 +119,23 @@ def conditions() -> str:
             f"gcc {output_of('gcc', '-dumpfullversion')}")
 
 
-def measure(cairn: Path, folder: Path) -> None:
+def measure(cairn: Path, folder: Path, names: list[str]) -> None:
     public.require()
     public.require_spin()
     head = conditions()
     folder /= re.sub(r"\W+", "-", head)
     folder.mkdir(parents=True, exist_ok=True)
-    for name, benchmark in BENCHMARKS.items():
+    for name in names:
         if (folder / name).exists():
             continue
         print(f"== {name}", flush=True)
         with tempfile.TemporaryDirectory(dir=folder) as unfinished:
             run = Run(cairn, Path(unfinished, name))
             run.folder.mkdir()
-            benchmark(run)
+            BENCHMARKS[name](run)
             run.folder.rename(folder / name)
-    for file in (file for name in BENCHMARKS for file in (folder / name).glob("*.tsv")):
-        text = f"{figure_tables.HEAD}{datetime.date.today()}; {head}\n{file.read_text(encoding='utf-8')}"
+    for name, file in ((name, file) for name in names for file in (folder / name).glob("*.tsv")):
+        text = f"{figure_tables.HEAD}{name}: {datetime.date.today()}; {head}\n{file.read_text(encoding='utf-8')}"
         (RESULTS / file.name).write_text(text, encoding="utf-8")
 
 
@@ -161,11 +162,14 @@ def main() -> None:
     mode.add_argument("--again", nargs=2, metavar=("MODEL", "METHOD"))
     mode.add_argument("--tables", action="store_true")
     mode.add_argument("--check", action="store_true")
+    parser.add_argument("names", nargs="*", metavar="BENCHMARK", help=", ".join(BENCHMARKS))
     args = parser.parse_args()
+    if unknown := [name for name in args.names if name not in BENCHMARKS]:
+        parser.error(f"there is no benchmark {unknown[0]}; choose from {', '.join(BENCHMARKS)}")
     if args.again:
         measure_again(args.cairn.resolve(), *args.again)
     elif not args.tables and not args.check:
-        measure(args.cairn.resolve(), args.folder.resolve())
+        measure(args.cairn.resolve(), args.folder.resolve(), args.names or list(BENCHMARKS))
     results = figure_tables.Results(RESULTS)
     filled = {page: figure_tables.fill(page.read_text(encoding="utf-8"), results) for page in PAGES}
     for page, text in filled.items():

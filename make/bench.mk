@@ -1,6 +1,7 @@
 # Benchmarks. See bench/README.md.
 #
-#   make figures        measures most figures of the README and the manual, and writes their tables (3 hours, idle)
+#   make figures        measures most figures of the README and the manual, and writes their tables (3 hours, idle);
+#                       ONLY=hard,plan measures only these
 #   make papers-full    `make papers` with larger sizes and the tables on public models; continues if interrupted
 #   make bench          speed on twelve public models, or on generated ones
 #   make bench-stores   every store beside Spin's, on the model of Spin's chapter on them
@@ -29,7 +30,7 @@
 .PHONY: bench-methods bench-reports bench-split
 
 figures: has-models all
-	@bench/figures.py --cairn build/cairn
+	@bench/figures.py --cairn build/cairn $$(echo '$(ONLY)' | tr , ' ')
 
 bench: all
 	@bench/run.py --cairn build/cairn
