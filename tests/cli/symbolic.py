@@ -370,5 +370,12 @@ def check_a_checkpoint_keeps_what_the_sets_answered(t):
     assert after["claims"][:2] == before["claims"][:2], (after["claims"], before["claims"])
 
 
+def check_many_options_take_quadratic_work(t):
+    options = "".join(f":: x == {i} -> x = {(i + 1) % 600}\n" for i in range(600))
+    t.file("m.pml", f"short x;\nactive proctype P() {{ do {options} od }}")
+    answer = t.check("m.pml", "--engine", "symbolic", "--plan", "none")
+    assert answer["sets"]["work"] < 4e6, answer["sets"]
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -253,6 +253,8 @@ enum step_readiness step_scan_to(struct interpreter *in, struct step_scan *scan,
   const struct step_edge *edge = in->self->tables->edge;
   const bool counts = is_else(edge[k].edge) || (scan->flags & STEP_IS_DETERMINISTIC) ||
                       scan->flags == (STEP_HAS_ELSE | STEP_HAS_ESCAPES);
+  if (!counts && !(scan->flags & STEP_HAS_ESCAPES))
+    scan->k = k;
   while (scan->k < k && !in->has_failed) {
     if (scan->n_ready > 0 && scan->flags == STEP_HAS_ELSE)
       return STEP_BLOCKED;

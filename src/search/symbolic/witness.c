@@ -81,6 +81,19 @@ static void seek_fault(struct witness *w, struct oracle_findings *found) {
     *found = oracle_examine(o, ORACLE_UNTIL_FAULT, NULL, NULL);
 }
 
+/* Of the oracle's state, which is this one or has it as its image. */
+static bool shows_violation(const struct witness *w, struct oracle_findings found,
+                            const int32_t *state) {
+  const struct oracle *o = &w->space->oracle;
+  return found.violates ||
+         (is_safety(w) ? found.has_fault || (found.is_deadlock && has_deadlocks(w))
+          : w->question->claim == NULL
+              ? set_contains(&w->space->d, w->space->failing, state)
+              : invariant_wait(o->ts, w->question->claim, o->row, o->length) == TS_NONE);
+}
+
+/* An image on the way may have a path that is not learned yet, and fails only because a cell
+ * was set to 0. So follow_real_states() looks for an earlier violation there. */
 static void take_stored(struct witness *w, const int32_t *state) {
   struct oracle *o = &w->space->oracle;
   const bool is_last = w->successor == NULL;
@@ -93,11 +106,7 @@ static void take_stored(struct witness *w, const int32_t *state) {
   else if (found.is_partial && !w->has_event && !guide_seek(o, is_on_way, TS_NONE, seeks_on, w))
     oracle_examine(o, ORACLE_UNTIL_FAULT, seeks_on, w);
   const bool is_violation =
-      found.violates ||
-      (is_safety(w) ? found.has_fault || (found.is_deadlock && has_deadlocks(w))
-       : w->question->claim == NULL
-           ? set_contains(&w->space->d, w->space->failing, state)
-           : invariant_wait(o->ts, w->question->claim, o->row, o->length) == TS_NONE);
+      (is_last || !space_zeroes(w->space)) && shows_violation(w, found, state);
   w->needs_layout |= found.needs_layout && is_safety(w);
   w->meets_limit |= found.meets_limit;
   w->is_confirmed = is_violation || (w->is_confirmed && w->has_event);
@@ -142,6 +151,8 @@ static void follow_real_states(void *witness) {
   oracle_load_initial(o);
   for (w->way.n -= levels; w->way.n > 0 && w->is_confirmed; w->way.n -= levels) {
     const struct ts_event event = w->event[w->n_events];
+    if (shows_violation(w, oracle_examine(o, ORACLE_BOUNDED, NULL, NULL), w->way.at + w->way.n))
+      return;
     w->has_event = false;
     if (!(event.action & ORACLE_GUIDED))
       oracle_examine(o, ORACLE_UNTIL_FAULT, follows_way, w);

@@ -90,6 +90,7 @@ bool zeroing_begin(struct racer *x, bool is_last_chance) {
     adopt(x, rules);
     return true;
   }
+  z->has_guessed = x->state != RACER_LEAVING;
   arena_close(z->arena);
   z->arena = NULL;
   z->learning = NULL;
