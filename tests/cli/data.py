@@ -217,7 +217,7 @@ def check_a_formula_may_read_a_leftover(t):
 
 
 def check_a_trail_has_the_real_values(t):
-    text = LEFTOVER % 'if :: item = 0 :: skip :: spare = 1 fi; printf("left %d\\n", item); seen++; assert(seen < 2 || !ok)'
+    text = LEFTOVER % "if :: item = 0 :: skip :: spare = 1 fi; seen++; assert(seen < 2 || !ok)"
     for words in "zero", "zero,guide,retrace":
         assert forced(t, words, text, status=1)["sets"]["zeroed"] > 0, words
 

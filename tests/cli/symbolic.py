@@ -373,7 +373,7 @@ def check_a_checkpoint_keeps_what_the_sets_answered(t):
 def check_many_options_take_quadratic_work(t):
     options = "".join(f":: x == {i} -> x = {(i + 1) % 600}\n" for i in range(600))
     t.file("m.pml", f"short x;\nactive proctype P() {{ do {options} od }}")
-    answer = t.check("m.pml", "--engine", "symbolic", "--plan", "none")
+    answer = t.check("m.pml", "--engine", "symbolic")
     assert answer["sets"]["work"] < 4e6, answer["sets"]
 
 

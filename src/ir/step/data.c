@@ -6,36 +6,11 @@
  */
 #include "ir/step/interpreter.h"
 
-_Static_assert((int)IR_LESS == STEPPER_LESS && (int)IR_EQUAL == STEPPER_EQUAL &&
-                   (int)IR_GREATER == STEPPER_GREATER,
-               "the outcomes of a comparison are passed on as they are");
-
 /* The operation of stepper_path.combine that truncates a value. The others are IR kinds. */
 enum { TRUNCATION = IR_EXPR_KINDS };
 
-static bool is_arithmetic(const struct ir_expr *x) {
-  return ir_is_operator(x->kind) && !ir_is_special(x->kind) && x->kind != IR_COND &&
-         !ir_operator_is(x->kind, IR_BOOLEAN);
-}
-
 static int32_t resolve(struct interpreter *in, struct stepper_datum d) {
   return d.origin == 0 ? d.low : in->path->resolve(in->path, d);
-}
-
-/* All elements of an array are hidden, or none. */
-bool step_is_hidden(const struct interpreter *in, const struct ir_expr *x) {
-  if (in->path->hides == NULL || x == NULL)
-    return false;
-  if (step_is_cell(x)) {
-    const struct ir_variable *v = x->variable;
-    const bool is_shifted =
-        v->owner != NULL && in->self != NULL && in->self->process == v->owner;
-    return in->path->hides(in->path, v->first_slot + (is_shifted ? in->self->shift : 0));
-  }
-  if (x->kind == IR_COND)
-    return step_is_hidden(in, x->b) || step_is_hidden(in, x->c);
-  return (is_arithmetic(x) || x->kind == IR_MATCH) &&
-         (step_is_hidden(in, x->a) || step_is_hidden(in, x->b));
 }
 
 /* An operand that may make the operator fail, such as a divisor, is resolved. */
@@ -68,8 +43,8 @@ struct stepper_datum step_datum(struct interpreter *in, const struct ir_expr *x)
   return x->kind == IR_MATCH ? step_datum(in, x->a) : compute(in, x);
 }
 
-struct stepper_datum step_fit_datum(struct interpreter *in, struct stepper_datum d,
-                                    const struct ir_type *type) {
+static struct stepper_datum fit(struct interpreter *in, struct stepper_datum d,
+                                const struct ir_type *type) {
   const struct ir_range r = ir_type_range(type);
   if (d.low >= r.low && d.high <= r.high)
     return d;
@@ -80,19 +55,13 @@ struct stepper_datum step_fit_datum(struct interpreter *in, struct stepper_datum
   return in->path->combine(in->path, TRUNCATION, d, width, r.low, r.high);
 }
 
-bool step_compare_data(struct interpreter *in, struct stepper_datum a, const struct ir_expr *b,
-                       unsigned outcomes) {
-  const struct stepper_datum right = b == NULL ? stepper_known(0) : step_datum(in, b);
-  return !in->has_failed && in->path->compare(in->path, a, right, outcomes);
-}
-
 void step_store_datum(struct interpreter *in, const struct ir_expr *target,
                       struct stepper_datum d) {
   const struct ir_variable *v = (target->kind == IR_FOREIGN ? target->b : target)->variable;
   const uint32_t cell = step_cell(in, target);
   in->has_hidden_data |= v->is_hidden;
   if (cell != TS_NONE)
-    in->path->put(in->path, cell, step_fit_datum(in, d, v->type));
+    in->path->put(in->path, cell, fit(in, d, v->type));
 }
 
 void step_copy(struct interpreter *in, uint32_t to, uint32_t from) {
@@ -112,7 +81,7 @@ bool step_carries(const struct interpreter *in, const struct ir_operation *o) {
 void step_compose_data(struct interpreter *in, const struct ir_operation *o,
                        const struct ir_channel *c, struct stepper_datum *message) {
   for (uint32_t f = 0; f < o->n_values; f++)
-    message[f] = step_fit_datum(in, step_datum(in, o->value[f]), c->field[f]);
+    message[f] = fit(in, step_datum(in, o->value[f]), c->field[f]);
 }
 
 void step_deliver_data(struct interpreter *in, const struct ir_operation *o,
@@ -126,27 +95,4 @@ bool step_datum_matches(struct interpreter *in, struct stepper_datum field,
                         const struct ir_expr *match) {
   return in->path->compare != NULL ? step_compare_data(in, field, match, STEPPER_EQUAL)
                                    : step_value(in, match) == resolve(in, field);
-}
-
-void step_send_data(struct interpreter *in, const struct ir_operation *o, struct step_queue q) {
-  struct stepper_datum message[STEP_MAX_DATA];
-  step_compose_data(in, o, q.of->channel, message);
-  const uint32_t n = (uint32_t)step_read(in, step_count_cell(q));
-  if (n == q.of->channel->capacity)
-    return;
-  for (uint32_t f = 0; f < o->n_values; f++)
-    in->path->put(in->path, step_field_cell(q, f, n), message[f]);
-  step_write(in, step_count_cell(q), (int32_t)n + 1);
-}
-
-void step_receive_data(struct interpreter *in, const struct ir_operation *o,
-                       struct step_queue q, uint32_t position) {
-  struct stepper_datum message[STEP_MAX_DATA];
-  for (uint32_t f = 0; f < o->n_values; f++)
-    message[f] = o->value[f]->kind == IR_DROP
-                     ? stepper_known(0)
-                     : in->path->get(in->path, step_field_cell(q, f, position));
-  if (!o->keep)
-    step_dequeue(in, q, position);
-  step_deliver_data(in, o, message);
 }

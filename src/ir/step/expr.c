@@ -161,6 +161,39 @@ static int32_t variable_value(struct interpreter *in, const struct ir_expr *x) {
   return x->variable->initial == NULL ? 0 : x->variable->initial[i];
 }
 
+/* ---- hidden cells ---- */
+
+_Static_assert((int)IR_LESS == STEPPER_LESS && (int)IR_EQUAL == STEPPER_EQUAL &&
+                   (int)IR_GREATER == STEPPER_GREATER,
+               "the outcomes of a comparison are passed on as they are");
+
+static bool is_arithmetic(const struct ir_expr *x) {
+  return ir_is_operator(x->kind) && !ir_is_special(x->kind) && x->kind != IR_COND &&
+         !ir_operator_is(x->kind, IR_BOOLEAN);
+}
+
+/* All elements of an array are hidden, or none. */
+bool step_is_hidden(const struct interpreter *in, const struct ir_expr *x) {
+  if (in->path->hides == NULL || x == NULL)
+    return false;
+  if (step_is_cell(x)) {
+    const struct ir_variable *v = x->variable;
+    const bool is_shifted =
+        v->owner != NULL && in->self != NULL && in->self->process == v->owner;
+    return in->path->hides(in->path, v->first_slot + (is_shifted ? in->self->shift : 0));
+  }
+  if (x->kind == IR_COND)
+    return step_is_hidden(in, x->b) || step_is_hidden(in, x->c);
+  return (is_arithmetic(x) || x->kind == IR_MATCH) &&
+         (step_is_hidden(in, x->a) || step_is_hidden(in, x->b));
+}
+
+bool step_compare_data(struct interpreter *in, struct stepper_datum a, const struct ir_expr *b,
+                       unsigned outcomes) {
+  const struct stepper_datum right = b == NULL ? stepper_known(0) : in->m->datum(in, b);
+  return !in->has_failed && in->path->compare(in->path, a, right, outcomes);
+}
+
 /* ---- channels ---- */
 
 static int32_t claimed_channel(struct interpreter *in, const struct ir_claimant *claimant,
@@ -221,7 +254,7 @@ void step_check_matches(struct interpreter *in, const struct ir_operation *o, ui
 
 static bool field_matches(struct interpreter *in, uint32_t cell, const struct ir_expr *match) {
   if (in->path->hides != NULL && (in->path->hides(in->path, cell) || step_is_hidden(in, match)))
-    return step_datum_matches(in, in->path->get(in->path, cell), match);
+    return step_compare_data(in, in->path->get(in->path, cell), match, STEPPER_EQUAL);
   return stepper_equals(in->path, cell, step_value(in, match));
 }
 
@@ -324,7 +357,7 @@ static bool reaches(struct interpreter *in, struct operand a, int64_t bound) {
 
 static bool compare(struct interpreter *in, const struct ir_expr *x) {
   if (in->path->hides != NULL && (step_is_hidden(in, x->a) || step_is_hidden(in, x->b)))
-    return step_compare_data(in, step_datum(in, x->a), x->b, ir_outcomes(x->kind));
+    return step_compare_data(in, in->m->datum(in, x->a), x->b, ir_outcomes(x->kind));
   const struct operand a = operand_of(in, x->a), b = operand_of(in, x->b);
   const bool is_swapped = a.cell == TS_NONE;
   const struct operand left = is_swapped ? b : a;
@@ -341,7 +374,7 @@ bool step_holds(struct interpreter *in, const struct ir_expr *x) {
   if (x == NULL || in->log != NULL)
     return x == NULL || step_value(in, x) != 0;
   if (in->path->hides != NULL && step_is_hidden(in, x))
-    return step_compare_data(in, step_datum(in, x), NULL, STEPPER_LESS | STEPPER_GREATER);
+    return step_compare_data(in, in->m->datum(in, x), NULL, STEPPER_LESS | STEPPER_GREATER);
   const struct operand a = operand_of(in, x);
   return reaches(in, a, 1) || !reaches(in, a, 0);
 }

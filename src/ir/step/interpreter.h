@@ -70,8 +70,9 @@ struct step_model {
   int32_t max_priority;
   bool has_committed;
   const char *obstacle; /* why the model cannot be interpreted, after "because"; or NULL */
-  /* Expressions may ask about steps and sums, which in turn evaluate expressions. */
+  /* Expressions may ask about steps, sums and data, which in turn evaluate expressions. */
   int32_t (*value)(struct interpreter *, const struct ir_expr *);
+  struct stepper_datum (*datum)(struct interpreter *, const struct ir_expr *);
   bool (*is_enabled)(struct interpreter *, const struct step_process *);
   bool (*is_stuck)(struct interpreter *);
 };
@@ -208,6 +209,11 @@ bool step_is_at_label(struct interpreter *, const struct step_process *, enum ir
 bool step_holds(struct interpreter *, const struct ir_expr *);
 /* The cell of a VARIABLE, ELEMENT or FOREIGN; TS_NONE for a constant, or after a fault. */
 uint32_t step_cell(struct interpreter *, const struct ir_expr *);
+/* True if the value is computed from a hidden cell, other than through a comparison. */
+bool step_is_hidden(const struct interpreter *, const struct ir_expr *);
+/* Needs a path with `compare`. NULL stands for 0. */
+bool step_compare_data(struct interpreter *, struct stepper_datum, const struct ir_expr *,
+                       unsigned outcomes);
 /* Splits `y + n`, `n + y` or `y - n` into y and a constant amount, which is 0 for any other. */
 const struct ir_expr *step_split_sum(const struct ir_expr *, int32_t *amount);
 /* True if the cell, which is in the range, stays there when the amount is added. */
@@ -224,19 +230,12 @@ uint32_t step_find_message(struct interpreter *, const struct ir_operation *,
 /* Whether an operation on a buffer is executable. */
 bool step_is_ready(struct interpreter *, const struct ir_operation *, struct step_queue);
 
-/* data.c: only the first three functions work on a path that lacks `get`. */
+/* data.c: only the first two functions work on a path that lacks `get`. */
 
-/* True if the value is computed from a hidden cell, other than through a comparison. */
-bool step_is_hidden(const struct interpreter *, const struct ir_expr *);
 void step_copy(struct interpreter *, uint32_t to, uint32_t from);
 /* True if the message of this operation travels as data. */
 bool step_carries(const struct interpreter *, const struct ir_operation *);
 struct stepper_datum step_datum(struct interpreter *, const struct ir_expr *);
-struct stepper_datum step_fit_datum(struct interpreter *, struct stepper_datum,
-                                    const struct ir_type *);
-/* Needs a path with `compare`. NULL stands for 0. */
-bool step_compare_data(struct interpreter *, struct stepper_datum, const struct ir_expr *,
-                       unsigned outcomes);
 void step_store_datum(struct interpreter *, const struct ir_expr *target, struct stepper_datum);
 /* In these, the operation has as many values as its channel has fields. */
 void step_compose_data(struct interpreter *, const struct ir_operation *,
@@ -245,9 +244,6 @@ void step_deliver_data(struct interpreter *, const struct ir_operation *,
                        const struct stepper_datum *message);
 bool step_datum_matches(struct interpreter *, struct stepper_datum field,
                         const struct ir_expr *match);
-void step_send_data(struct interpreter *, const struct ir_operation *, struct step_queue);
-void step_receive_data(struct interpreter *, const struct ir_operation *, struct step_queue,
-                       uint32_t position);
 
 /* effects.c */
 

@@ -67,6 +67,31 @@ static void receive(struct interpreter *in, const struct ir_operation *o, struct
   deliver(in, o, value);
 }
 
+/* These two move the message as data (data.c). */
+static void send_data(struct interpreter *in, const struct ir_operation *o,
+                      struct step_queue q) {
+  struct stepper_datum message[STEP_MAX_DATA];
+  step_compose_data(in, o, q.of->channel, message);
+  const uint32_t n = (uint32_t)step_read(in, step_count_cell(q));
+  if (n == q.of->channel->capacity)
+    return;
+  for (uint32_t f = 0; f < o->n_values; f++)
+    in->path->put(in->path, step_field_cell(q, f, n), message[f]);
+  step_write(in, step_count_cell(q), (int32_t)n + 1);
+}
+
+static void receive_data(struct interpreter *in, const struct ir_operation *o,
+                         struct step_queue q, uint32_t position) {
+  struct stepper_datum message[STEP_MAX_DATA];
+  for (uint32_t f = 0; f < o->n_values; f++)
+    message[f] = o->value[f]->kind == IR_DROP
+                     ? stepper_known(0)
+                     : in->path->get(in->path, step_field_cell(q, f, position));
+  if (!o->keep)
+    step_dequeue(in, q, position);
+  step_deliver_data(in, o, message);
+}
+
 static void remove_self(struct interpreter *in) {
   const struct ir_model *model = in->m->model;
   const struct ts_range own = in->m->stepper.own[in->self - in->m->process];
@@ -106,9 +131,9 @@ const struct ir_edge *step_execute(struct interpreter *in, uint32_t k) {
   if (q.of != NULL && (o->n_values != q.of->channel->n_fields || position == TS_NONE))
     step_raise(in, o, IR_FAULT);
   else if (q.of != NULL && step_carries(in, o) && o->is_send)
-    step_send_data(in, o, q);
+    send_data(in, o, q);
   else if (q.of != NULL && step_carries(in, o))
-    step_receive_data(in, o, q, position);
+    receive_data(in, o, q, position);
   else if (q.of != NULL && o->is_send)
     send(in, o, q, number);
   else if (q.of != NULL)

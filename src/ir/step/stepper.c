@@ -323,6 +323,7 @@ const struct ts_stepper *ir_stepper(const struct ir_model *m, const struct ir_ac
                            .has_committed = ir_has_committed(m),
                            .obstacle = find_obstacle(m),
                            .value = step_value,
+                           .datum = step_datum,
                            .is_enabled = step_is_enabled,
                            .is_stuck = step_is_stuck};
   s->stepper =

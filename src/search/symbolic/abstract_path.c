@@ -209,7 +209,7 @@ static enum stepper_end follow(struct follower *follower, struct path_request re
   return end;
 }
 
-static struct follower *open_follower(struct view *view, struct arena *arena) {
+static struct follower *open_follower(struct state_view *view, struct arena *arena) {
   struct abstraction *a = (struct abstraction *)view;
   struct abstract_path *p = ARENA_NEW(arena, struct abstract_path);
   const struct stepper_path path = {.read = read_cell,
@@ -225,7 +225,7 @@ static struct follower *open_follower(struct view *view, struct arena *arena) {
   return &p->follower;
 }
 
-struct view *abstract_path_view(struct abstraction *a) {
+struct state_view *abstract_path_view(struct abstraction *a) {
   a->view.open_follower = open_follower;
   return &a->view;
 }

@@ -12,6 +12,6 @@
 
 /* Makes it a view, and returns that. A path with too many guesses, or a test with any, makes
  * the abstraction stale and is blocked. */
-struct view *abstract_path_view(struct abstraction *);
+struct state_view *abstract_path_view(struct abstraction *);
 
 #endif

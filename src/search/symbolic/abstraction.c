@@ -147,7 +147,7 @@ static bool is_known(const struct abstract_buffer *b, const int32_t *cells, uint
   return false;
 }
 
-static bool apply(const struct view *view, int32_t *cells) {
+static bool apply(const struct state_view *view, int32_t *cells) {
   const struct abstraction *a = (const struct abstraction *)view;
   for (const struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)
     for (uint32_t i = 0; b->kept != KEEPS_ALL && i < (uint32_t)cells[b->channel->count]; i++)
@@ -174,7 +174,7 @@ static void draw_buffer(const struct abstract_buffer *b, int32_t *cells, uint64_
   }
 }
 
-static void draw(const struct view *view, const uint8_t *row, int32_t *cells,
+static void draw(const struct state_view *view, const uint8_t *row, int32_t *cells,
                  uint64_t *random) {
   const struct abstraction *a = (const struct abstraction *)view;
   for (const struct abstract_buffer *b = a->buffer; b < buffers_end(a); b++)

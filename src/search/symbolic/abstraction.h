@@ -72,7 +72,7 @@ struct abstract_cell {
 };
 
 struct abstraction {
-  struct view view; /* a state has no image if a buffer has an unknown message */
+  struct state_view view; /* a state has no image if a buffer has an unknown message */
   const struct ts_stepper *stepper;
   const int32_t *initial; /* by cell; it is its own image */
   struct arena *arena;

@@ -243,11 +243,11 @@ struct follower *dead_path_observe(const struct dead_rules *rules,
   return &p->follower;
 }
 
-static struct follower *open_follower(struct view *view, struct arena *arena) {
+static struct follower *open_follower(struct state_view *view, struct arena *arena) {
   return dead_path_observe((const struct dead_rules *)view, NULL, NULL, arena);
 }
 
-struct view *dead_path_view(struct dead_rules *rules) {
+struct state_view *dead_path_view(struct dead_rules *rules) {
   rules->view.open_follower = open_follower;
   return &rules->view;
 }

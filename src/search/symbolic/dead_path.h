@@ -29,7 +29,7 @@ struct dead_refutation {
 };
 
 /* Makes the rules a view, and returns that. */
-struct view *dead_path_view(struct dead_rules *);
+struct state_view *dead_path_view(struct dead_rules *);
 /* For a follower of that view: why its latest path is refuted. NULL if it is not. */
 const struct dead_refutation *dead_path_refutation(const struct follower *);
 

@@ -57,7 +57,7 @@ bool dead_rule_applies(const struct dead_rule *r, const int32_t *cells) {
 
 /* ---- the view ---- */
 
-static bool apply(const struct view *view, int32_t *cells) {
+static bool apply(const struct state_view *view, int32_t *cells) {
   const struct dead_rules *rules = (const struct dead_rules *)view;
   for (const struct dead_rule *r = rules->rule; r < rules->rule + rules->n; r++)
     if (dead_rule_applies(r, cells))
@@ -65,7 +65,7 @@ static bool apply(const struct view *view, int32_t *cells) {
   return true;
 }
 
-static void draw(const struct view *view, const uint8_t *row, int32_t *cells,
+static void draw(const struct state_view *view, const uint8_t *row, int32_t *cells,
                  uint64_t *random) {
   const struct dead_rules *rules = (const struct dead_rules *)view;
   const struct ts_shape *shape = rules->stepper->shape;

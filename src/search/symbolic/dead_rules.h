@@ -32,7 +32,7 @@ struct dead_rule {
 };
 
 struct dead_rules {
-  struct view view;
+  struct state_view view;
   const struct ts_stepper *stepper;
   const struct dead_rule *rule; /* sorted by cell */
   uint32_t n, n_cells;          /* the latter have rules */

@@ -284,7 +284,7 @@ static enum stepper_end follow(struct follower *follower, struct path_request re
   return end;
 }
 
-static struct follower *open_follower(struct view *view, struct arena *arena) {
+static struct follower *open_follower(struct state_view *view, struct arena *arena) {
   struct hidden_path *p = ARENA_NEW(arena, struct hidden_path);
   p->hiding = (struct hiding *)view;
   const uint32_t n_cells = stepper_cells(p->hiding->stepper);
@@ -306,7 +306,7 @@ static struct follower *open_follower(struct view *view, struct arena *arena) {
   return &p->follower;
 }
 
-struct view *hidden_path_view(struct hiding *h) {
+struct state_view *hidden_path_view(struct hiding *h) {
   h->view.open_follower = open_follower;
   return &h->view;
 }

@@ -14,6 +14,6 @@
 #include "search/symbolic/hiding.h"
 
 /* Makes it a view, and returns that. */
-struct view *hidden_path_view(struct hiding *);
+struct state_view *hidden_path_view(struct hiding *);
 
 #endif

@@ -102,7 +102,7 @@ void hiding_drop_class(struct hiding *h) {
 
 /* ---- the view ---- */
 
-static bool apply(const struct view *view, int32_t *cells) {
+static bool apply(const struct state_view *view, int32_t *cells) {
   const struct hiding *h = (const struct hiding *)view;
   for (uint32_t i = 0; i < h->stepper->shape->n_slots; i++) {
     if (!hiding_hides(h, i))
@@ -114,7 +114,7 @@ static bool apply(const struct view *view, int32_t *cells) {
   return true;
 }
 
-static void draw(const struct view *view, const uint8_t *row, int32_t *cells,
+static void draw(const struct state_view *view, const uint8_t *row, int32_t *cells,
                  uint64_t *random) {
   const struct hiding *h = (const struct hiding *)view;
   for (uint32_t i = 0; i < h->stepper->shape->n_slots; i++)

@@ -33,7 +33,7 @@ struct hidden_group {
 };
 
 struct hiding {
-  struct view view;
+  struct state_view view;
   const struct ts_stepper *stepper;
   const int32_t *initial; /* by cell */
   struct arena *arena;

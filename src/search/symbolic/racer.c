@@ -111,13 +111,14 @@ enum dd_status racer_make_order(struct racer *x, enum order_kind kind) {
   return DD_FINE;
 }
 
-static struct view *view_of(const struct racer *x) {
+static struct state_view *view_of(const struct racer *x) {
   struct dead_rules *rules = x->race->zeroing.rules;
   return racer_is_coarse(x) ? racer_coarse(x)->view : rules != NULL ? &rules->view : NULL;
 }
 
 /* Without the lock. The counters go on from those of the closed space that it overwrites. */
-static enum dd_status open_space(struct racer *x, struct view *view, struct layers *start) {
+static enum dd_status open_space(struct racer *x, struct state_view *view,
+                                 struct layers *start) {
   const struct race *r = x->race;
   struct space *s = x->space;
   const struct diagrams d = {.budget = r->budget,
@@ -154,7 +155,7 @@ enum dd_status racer_open(struct racer *x, struct layers *start) {
   x->space = budget_alloc(x->race->budget, BUDGET_STORE, sizeof *x->space);
   if (x->space == NULL)
     return DD_NO_MEMORY;
-  struct view *view = view_of(x);
+  struct state_view *view = view_of(x);
   racer_unlock(x);
   return racer_lock(x, open_space(x, view, start));
 }
@@ -232,7 +233,7 @@ static enum dd_status move_to_new_space(struct racer *x, struct layers *set, uin
   x->run.sifted.failures = 0;
   x->run.n_reorderings++;
   r->best = r->best == x ? NULL : r->best;
-  struct view *view = x->space->learner.view;
+  struct state_view *view = x->space->learner.view;
   racer_unlock(x);
   space_close(x->space);
   return racer_lock(x, open_space(x, view, set));

@@ -115,7 +115,7 @@ enum { COARSE_STAGES = 4, COARSE_PROOFS = 2 * COARSE_STAGES }; /* a stage makes 
 
 struct coarse { /* what else a coarse racer has (coarse.h) */
   /* Its owner's, who changes these only under the lock. All are NULL before its first step. */
-  struct view *view; /* that of the next member or the one after it */
+  struct state_view *view; /* that of the next member or the one after it */
   struct abstraction *abstraction;
   struct hiding *hiding;
   double log2; /* the logarithm of the most states that it has found */

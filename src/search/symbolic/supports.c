@@ -74,7 +74,7 @@ static void visit(struct sampler *sampler, enum stepper_end end) {
     add_support(w, sampler->process, sampler->action, n);
 }
 
-static void walk(struct finder *w, struct view *view, const atomic_bool *stop) {
+static void walk(struct finder *w, struct state_view *view, const atomic_bool *stop) {
   const struct supports *s = w->supports;
   struct sampler *sampler = &w->sampler;
   *sampler = (struct sampler){.follower = view_follower(view, s->stepper, w->arena),
@@ -143,7 +143,7 @@ static void omit_absent(const struct finder *w) {
   }
 }
 
-uint64_t supports_find(struct supports *s, struct view *view, const atomic_bool *stop,
+uint64_t supports_find(struct supports *s, struct state_view *view, const atomic_bool *stop,
                        struct arena *arena) {
   const uint32_t n_cells = stepper_cells(s->stepper);
   struct finder w = {.supports = s,

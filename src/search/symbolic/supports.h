@@ -24,7 +24,7 @@ struct supports {
 
 /* Fills all but the first two members, from the static sets and from random walks under the
  * view, which may be NULL. Returns the work of those, in the units of the diagrams. */
-uint64_t supports_find(struct supports *, struct view *, const atomic_bool *stop,
+uint64_t supports_find(struct supports *, struct state_view *, const atomic_bool *stop,
                        struct arena *);
 /* After a wrong guess: all cells that the static sets write may change. */
 void supports_mark_written(struct supports *, struct arena *);

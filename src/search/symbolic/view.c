@@ -9,7 +9,7 @@ static enum stepper_end run(const struct ts_stepper *s, struct path_request requ
                               : s->follow(s, request.process, request.timeout, path);
 }
 
-struct follower *view_follower(struct view *view, const struct ts_stepper *stepper,
+struct follower *view_follower(struct state_view *view, const struct ts_stepper *stepper,
                                struct arena *arena) {
   if (view != NULL)
     return view->open_follower(view, arena);

@@ -32,19 +32,19 @@ struct follower {
   bool is_refuted;  /* it has shown that the view is wrong, and counts as blocked */
 };
 
-struct view {
+struct state_view {
   /* The images may have steps that the real states lack, so only their lack of errors counts.
    * Otherwise a state and its image have the same steps. */
   bool is_coarse;
-  struct follower *(*open_follower)(struct view *, struct arena *);
+  struct follower *(*open_follower)(struct state_view *, struct arena *);
   /* Replaces the cells of a state by their image. False if it has none. */
-  bool (*apply)(const struct view *, int32_t *cells);
+  bool (*apply)(const struct state_view *, int32_t *cells);
   /* The reverse, at random. `row` has the same state as the cells. */
-  void (*draw)(const struct view *, const uint8_t *row, int32_t *cells, uint64_t *random);
+  void (*draw)(const struct state_view *, const uint8_t *row, int32_t *cells, uint64_t *random);
 };
 
 /* The view may be NULL, for the states as they are. */
-struct follower *view_follower(struct view *, const struct ts_stepper *, struct arena *);
+struct follower *view_follower(struct state_view *, const struct ts_stepper *, struct arena *);
 /* The recorder must be clear. */
 enum stepper_end follower_follow(struct follower *, struct path_request, struct recorder *);
 
