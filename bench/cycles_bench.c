@@ -147,7 +147,8 @@ static const char *measure_model(const struct bench *b, const char *path, struct
       source && language ? language->parse(arena, diag, source, &b->how) : NULL;
   if (model != NULL && b->formula != NULL &&
       !language_add_formula(language, model, diag,
-                            source_make(arena, "-l", b->formula, (uint32_t)strlen(b->formula))))
+                            source_make(arena, "-l", b->formula, (uint32_t)strlen(b->formula)),
+                            b->how.premises))
     model = NULL;
   diag_print(diag, stderr, false);
   if (model == NULL)

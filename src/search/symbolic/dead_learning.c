@@ -23,11 +23,15 @@ enum {
   MAX_CANDIDATES = 256,
   MAX_DEFERRED = 1 << 16, /* further demands are met at once */
   SAMPLES = 512,          /* states in which the gain of the rules is estimated */
-  REMEMBERED = 8
+  REMEMBERED = 8,
+  ROUNDS =
+      7 /* of choosing; a rule needs a gain of 1 in the first, and half as much in each next */
 };
 
 /* Gains are logarithms to base 2 of the number of states that get the same image. */
-static const double MIN_RULE_GAIN = 0.01, MIN_GAIN = 0.75;
+static const double MIN_GAIN = 0.75; /* of all rules together */
+static const double MARGIN =
+    1.125; /* by which a later key of a cell must beat an earlier one */
 
 struct candidates {
   uint32_t *key, n; /* NULL until a path uses the cell */
@@ -364,16 +368,16 @@ static void choose(const struct dead_learning *l, struct choice *c, uint32_t rul
   }
 }
 
-/* The better rules go first, in rounds that halve the gain that they need. */
+/* The better rules go first, since a key cannot be zeroed. */
 static void choose_gainful(const struct dead_learning *l, struct choice *c) {
-  for (double needed = 1; needed >= MIN_RULE_GAIN; needed /= 2)
+  for (int round = 0; round < ROUNDS; round++)
     for (uint32_t cell = 0; cell < l->stepper->shape->n_slots; cell++) {
       uint32_t best = TS_NONE;
-      double most = needed;
+      double most = exp2(-round);
       for (uint32_t i = l->rules->first[cell]; i < l->rules->first[cell + 1]; i++)
         if (may_choose(l, c, i) && gain_of(&l->tally[i], c->covered[cell]) > most) {
           best = i;
-          most = gain_of(&l->tally[i], c->covered[cell]) * 1.125;
+          most = gain_of(&l->tally[i], c->covered[cell]) * MARGIN;
         }
       if (best != TS_NONE)
         choose(l, c, best);

@@ -170,8 +170,10 @@ struct hiding *hiding_open(const struct ts_stepper *stepper, const int32_t *init
       .of_cell = ARENA_ARRAY(arena, stepper_cells(stepper), struct hidden_group *)};
   for (const struct ts_variable *v = shape->variable; v < shape->variable + shape->n_variables;
        v++) {
-    struct hidden_group *g = view_is_data(shape, v) ? group_of(h, v, &known) : NULL;
-    for (uint32_t i = v->first_slot; g != NULL && i < v->first_slot + v->n_slots; i++) {
+    if (!view_is_data(shape, v))
+      continue;
+    struct hidden_group *g = group_of(h, v, &known);
+    for (uint32_t i = v->first_slot; i < v->first_slot + v->n_slots; i++) {
       h->of_cell[i] = g;
       g->initial = hull(g->initial, (struct interval){initial[i], initial[i]});
       g->range = g->initial;

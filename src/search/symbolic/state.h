@@ -115,7 +115,7 @@ enum { COARSE_STAGES = 4, COARSE_PROOFS = 2 * COARSE_STAGES }; /* a stage makes 
 
 struct coarse { /* what else a coarse racer has (coarse.h) */
   /* Its owner's, who changes these only under the lock. All are NULL before its first step. */
-  struct state_view *view; /* that of the next member or the one after it */
+  struct state_view *view; /* a member of `abstraction` or of `hiding`, whichever it has */
   struct abstraction *abstraction;
   struct hiding *hiding;
   double log2; /* the logarithm of the most states that it has found */
@@ -125,7 +125,7 @@ struct coarse { /* what else a coarse racer has (coarse.h) */
   uint32_t stage;
   uint32_t n_trials; /* of classes to hide */
   bool is_chosen;    /* no further class is to be hidden */
-  bool has_supports; /* for these classes */
+  bool has_supports; /* its supports were found with the current classes hidden */
   uint64_t examined; /* the work of its space at the last look for errors */
 };
 
@@ -164,8 +164,7 @@ struct race {
   bool *is_proved;         /* by question: no state violates it; the examiner's */
   struct racer racer[RACERS];
   struct coarse coarse[RACERS - ORDER_KINDS];
-  struct symbolic_report
-      proof[COARSE_PROOFS]; /* the first report.n_proofs belong to the report */
+  struct symbolic_report proof[COARSE_PROOFS]; /* the report has the first n_proofs */
   struct zeroing zeroing;
   struct supports supports; /* only `is_variable` changes, at a restart */
   const uint32_t *shortest; /* as in struct orders */
