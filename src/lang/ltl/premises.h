@@ -10,11 +10,11 @@
 #include "ir/ir.h"
 #include "lang/ltl/syntax.h"
 
-enum premises_use {                      /* stored in checkpoints */
-                    PREMISES_IGNORED,    /* the whole formula is translated */
-                    PREMISES_TRANSLATED, /* the same translation, but the claim lists them, for
-                                            reports and for vacuity */
-                    PREMISES_AS_PAIRS    /* the search enforces them */
+/* Checkpoints store it. */
+enum premises_use {
+  PREMISES_IGNORED,    /* the whole formula is translated */
+  PREMISES_TRANSLATED, /* likewise, but the claim lists them, for reports and for vacuity */
+  PREMISES_AS_PAIRS    /* the search enforces them */
 };
 
 /* Atoms of a formula, by their numbers in it. */
