@@ -247,8 +247,8 @@ def check_a_checkpoint_keeps_the_rules(t):
     rest = t.check("m.pml", "--resume", "c", "--engine", "symbolic")
     assert rest["sets"]["zeroed"] == whole["sets"]["zeroed"] > 0 and rest["audit"]["passed"], rest["sets"]
     assert rest["states"]["stored"] == whole["states"]["stored"] and rest["sets"]["work"] < whole["sets"]["work"]
-    afresh = t.check("m.pml", "--resume", "c", "--engine", "symbolic", "--no-abstraction")
-    assert afresh["sets"]["zeroed"] == 0 and afresh["states"]["stored"] > whole["states"]["stored"], afresh["sets"]
+    afresh, plain = (t.check("m.pml", *words, *SETS, "--no-abstraction") for words in (["--resume", "c"], []))
+    assert afresh["states"]["stored"] == plain["states"]["stored"] > whole["states"]["stored"], afresh["states"]
 
 
 if __name__ == "__main__":
