@@ -249,6 +249,7 @@ def check_a_checkpoint_keeps_the_rules(t):
     assert rest["states"]["stored"] == whole["states"]["stored"] and rest["sets"]["work"] < whole["sets"]["work"]
     afresh, plain = (t.check("m.pml", *words, *SETS, "--no-abstraction") for words in (["--resume", "c"], []))
     assert afresh["states"]["stored"] == plain["states"]["stored"] > whole["states"]["stored"], afresh["states"]
+    assert afresh["engine"] == "symbolic" and afresh["audit"]["passed"], afresh["audit"]
 
 
 if __name__ == "__main__":
