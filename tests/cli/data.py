@@ -241,15 +241,15 @@ def check_a_checkpoint_keeps_the_rules(t):
       do :: d_step { a[_pid % 4] = (a[_pid % 4] * 5 + a[(_pid + 1) % 4] * 3 + a[(_pid + 3) % 4] + 1) % 13;
                      assert(a[_pid % 4] < 13) } od
     }"""
-    t.environment["CAIRN_SYMBOLIC"] = "zero"
-    whole = t.check(t.file("m.pml", LEFTOVER % "skip" + mixers), *SETS, "--checkpoint", "c,0.02", "--no-audit")
+    t.environment.update(CAIRN_SYMBOLIC="zero", CAIRN_SCALE="1000")
+    whole = t.check(t.file("m.pml", LEFTOVER % "skip" + mixers), "--checkpoint", "c,0.01", "--no-audit")
     t.environment["CAIRN_SYMBOLIC"] = ""
     rest = t.check("m.pml", "--resume", "c", "--engine", "symbolic")
     assert rest["sets"]["zeroed"] == whole["sets"]["zeroed"] > 0 and rest["audit"]["passed"], rest["sets"]
     assert rest["states"]["stored"] == whole["states"]["stored"] and rest["sets"]["work"] < whole["sets"]["work"]
     afresh, plain = (t.check("m.pml", *words, *SETS, "--no-abstraction") for words in (["--resume", "c"], []))
     assert afresh["states"]["stored"] == plain["states"]["stored"] > whole["states"]["stored"], afresh["states"]
-    assert afresh["engine"] == "symbolic" and afresh["audit"]["passed"], afresh["audit"]
+    assert afresh["sets"]["work"] == plain["sets"]["work"], (afresh["sets"], plain["sets"])
 
 
 if __name__ == "__main__":
