@@ -7,7 +7,7 @@
  * cairn test: -D ONCE --claim if_fair --fairness weak --expect violated
  *          The premise does not excuse a sender that never repeats its message.
  * cairn test: -D ONCE --claim none --ltl '([] <> network@passed) -> <> done' --fairness weak --expect verified
- *          This premise is too strong, and hides that flaw. */
+ *          This premise is too strong. No run meets it, so the pass is vacuous. */
 chan link = [1] of { bit };
 chan inbox = [1] of { bit };
 bool done;

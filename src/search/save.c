@@ -236,7 +236,9 @@ static bool serialize_stats(struct search *s, struct sink *sink) {
   double now = clock_now(), seconds = s->before + (now - s->began);
   sink_section(sink, "figures");
   if (sink_is_unnamed(sink))
-    sink_take_number(sink); /* the size of the struct that follows */
+    sink_take_number(sink);   /* the size of the struct that follows */
+  if (!sink_is_reading(sink)) /* a job that cannot load the store needs to know what fills it */
+    s->store_kind->usage(s->store, &w->stats.memory.store);
   search_stats_serialize(&w->stats, sink);
   cost_model_serialize(&w->reducer.cost_model, sink);
   sink_pass(sink, &seconds, sizeof seconds);

@@ -161,6 +161,18 @@ def check_auto_leaves_a_store_that_deleted_states_fill(t):
 
 
 @large
+def check_auto_leaves_a_saved_store_that_does_not_load(t):
+    if t.is_sanitized():
+        t.skip("the parts of the budget are too large")
+    for i, mib in enumerate((2.6, 2.8, 3.2)):  # under some budgets, the store that has filled them does not load again
+        words = [t.file("m.pml", UNSHARED), "--compiler", "tcc", "--disk-folder", ".", "--memory", t.room(mib)]
+        t.run("check", *words, *CACHE, "--checkpoint", f"c{i},0.001", "--max-visits", "5000", status=3)
+        t.run("check", *words, "--resume", f"c{i}", "--checkpoint", f"c{i},0.1", "--max-visits", "90000", status=3)
+        answer = t.check(*words, "--resume", f"c{i}.1", "--max-visits", "90000", status=3)
+        assert answer["store_in_use"] == "full", (mib, answer["reason"])
+
+
+@large
 def check_the_advice_gets_further(t):
     if t.is_sanitized():
         t.skip("the parts of the budget are too large")
