@@ -146,8 +146,12 @@ static bool shows_all(const struct explore *e) {
   return !e->has_depth && !e->is_around;
 }
 
-/* Numbers the successors of a state. Also counts its edges if all states are shown. */
-static bool find_next(struct explore *e, uint64_t from) {
+static bool is_shown(const struct explore *e, uint64_t id) {
+  return e->is_around ? id < e->n_measured && e->distance[id] <= e->depth : id < e->n_first;
+}
+
+/* Numbers the successors of a state. With `counts`, also counts its edges that are written. */
+static bool find_next(struct explore *e, uint64_t from, bool counts) {
   uint64_t id;
   uint32_t length;
   if (!expand_id(e, from, &length))
@@ -156,9 +160,9 @@ static bool find_next(struct explore *e, uint64_t from) {
     const bool fails = e->expand.batch.edge[i].kind == TS_MODEL_ERROR;
     if (!fails && !id_of(e, i, &id))
       return false;
-    if (shows_all(e) && fails)
+    if (counts && fails)
       e->graph.n_failed++;
-    if (shows_all(e))
+    if (counts && (fails || shows_all(e) || is_shown(e, id)))
       e->graph.n_edges++;
   }
   return true;
@@ -182,7 +186,7 @@ static bool find_states(struct explore *e) {
     }
     if (e->has_depth && !e->is_around && e->level > e->depth)
       break;
-    if (!find_next(e, from))
+    if (!find_next(e, from, shows_all(e)))
       return false;
     const bool are_shown = !e->has_depth || e->level < e->depth;
     if (e->n_found > e->limit && are_shown && !e->is_around)
@@ -193,10 +197,6 @@ static bool find_states(struct explore *e) {
 }
 
 /* ---- the part that is shown ---- */
-
-static bool is_shown(const struct explore *e, uint64_t id) {
-  return e->is_around ? id < e->n_measured && e->distance[id] <= e->depth : id < e->n_first;
-}
 
 /* Extends the neighbourhood over the edges of `from`, in either direction: a state next to one
  * at `distance` gets distance + 1. */
@@ -234,24 +234,6 @@ static bool measure_distances(struct explore *e) {
   return true;
 }
 
-/* Counts the edges of a state that will be written. */
-static bool count_edges(struct explore *e, uint64_t from) {
-  uint64_t id;
-  uint32_t length;
-  if (!expand_id(e, from, &length))
-    return false;
-  for (uint32_t i = 0; i < e->expand.batch.n; i++) {
-    const bool fails = e->expand.batch.edge[i].kind == TS_MODEL_ERROR;
-    if (!fails && !id_of(e, i, &id))
-      return false;
-    if (fails)
-      e->graph.n_failed++;
-    if (fails || is_shown(e, id))
-      e->graph.n_edges++;
-  }
-  return true;
-}
-
 /* Selects and counts the states and edges to be shown. Several initial states add one edge
  * each, from the extra root that AUT needs. */
 static bool choose_states(struct explore *e) {
@@ -273,7 +255,7 @@ static bool choose_states(struct explore *e) {
       continue;
     if (++e->graph.n_states > e->limit)
       return too_many(e);
-    if (!count_edges(e, from))
+    if (!find_next(e, from, true))
       return false;
   }
   return true;
