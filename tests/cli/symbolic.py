@@ -330,9 +330,11 @@ def check_the_plain_command_finds_a_flaw_on_sets(t):
            "".join(f'<transition id="{s}"/>' for s in steps) +
            "".join(f'<arc id="a{i}" source="{a}" target="{b}"/>' for i, (a, b) in enumerate(arcs)) +
            "</page></net></pnml>")
-    answer = t.check("n.pnml", "--property", "live", "--ltl", "[] (used <= 1)", "--memory", "60M", status=1)
+    answer = t.check("n.pnml", "--property", "live", "--ltl", "[] (used <= 1)", "--memory", "60M", "--trail", "n.trail",
+                     status=1)
     assert sorted(verdicts(answer)) == ["verified", "violated"], answer["claims"]
     assert answer["engine"] == "symbolic" and "once is dead" in answer["error"]["message"], answer["error"]
+    assert t.run("trail", "n.pnml", "n.trail", "--memory", "60M").stdout.startswith("violated: not live")
 
 
 @large

@@ -11,6 +11,7 @@
 #include "net/final.h"
 #include "net/pump.h"
 #include "search/frontier/frontier.h"
+#include "search/gate.h"
 #include "search/symbolic/symbolic.h"
 
 #include <string.h>
@@ -165,18 +166,21 @@ static enum finding search_markings(struct future *f, struct budget *budget, uin
   struct search_result r;
   search_run_once(&f->model.ts, &options, budget, &r);
   search_result_free(&r);
-  return r.limit == SEARCH_ANSWERED   ? REFUTED
-         : r.limit == SEARCH_MEMORY   ? LACKS_MEMORY
-         : r.limit != SEARCH_NO_LIMIT ? UNKNOWN
-         : r.has_failed_event         ? OVERFLOWS
-                                      : CONFIRMED;
+  if (r.limit != SEARCH_NO_LIMIT)
+    return r.limit == SEARCH_ANSWERED ? REFUTED
+           : r.limit == SEARCH_MEMORY ? LACKS_MEMORY
+                                      : UNKNOWN;
+  /* Nothing is reduced, so no audit is due. */
+  const unsigned evidence = GATE_AUDITED | (r.has_failed_event ? 0u : GATE_COMPLETE) |
+                            (r.guarantee == SEARCH_EXACT ? GATE_EXACT : 0u);
+  return gate_verdict(evidence) == SEARCH_VERIFIED ? CONFIRMED : OVERFLOWS;
 }
 
 static bool goes_on(void *unused) {
   return !guard_tick(unused);
 }
 
-/* Asks the symbolic engine instead. */
+/* Asks the symbolic engine instead, whose answers have passed its audit and the gate. */
 static enum finding search_sets(struct future *f, const struct loaded *l, bool is_tentative) {
   const struct ts_stepper *stepper = l->ts->stepper;
   const struct net_conditions c = {loaded_net(l), l->arena};
@@ -195,6 +199,7 @@ static enum finding search_sets(struct future *f, const struct loaded *l, bool i
                                            .is_for_claims = true,
                                            .errors_are_limits = true,
                                            .is_tentative = is_tentative,
+                                           .is_audited = true,
                                            .is_inline = SYSTEM_IS_BROWSER,
                                            .max_bytes = budget_left(l->budget)};
   int32_t *cells = ARENA_ARRAY(l->arena, stepper_cells(stepper), int32_t);
@@ -212,6 +217,7 @@ static enum finding search_sets(struct future *f, const struct loaded *l, bool i
   if (r->answer[1].verdict == SYMBOLIC_HOLDS && r->reached != NULL)
     found =
         f->index == TS_NOT_REVERSIBLE && symbolic_contains(s, f->initial) ? REFUTED : CONFIRMED;
+  found = r->complaint != NULL ? UNKNOWN : found;
   symbolic_close(s);
   return found;
 }
