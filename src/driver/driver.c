@@ -287,7 +287,7 @@ static void finish(struct driver *d) {
   if (!options_have_weak_memory(d->plan.o))
     driver_print_messages(d);
   for (uint32_t i = 0; i < d->plan.n_tasks; i++) {
-    struct attempt *a = d->job.tasks.at[i].attempt;
+    struct attempt *a = tasks_for_report(&d->job.tasks, i);
     if (a == NULL)
       continue;
     numbered_report(&a->numbered);

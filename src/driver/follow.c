@@ -65,7 +65,7 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
   job->settings.skips_tree = command->skips_tree;
   job->settings.distrusted = command->distrusted;
   job->checkpoint->is_resumed = !command->resumes;
-  tasks_effort(&job->tasks, command->task)->has_cycle = command->has_cycle;
+  TASKS_SET(&job->tasks, command->task, has_cycle, command->has_cycle);
   tasks_set_failure(&job->tasks, command->task, NULL);
   if (command->retires_first)
     variants_retire(&job->variants, &job->variants.first);

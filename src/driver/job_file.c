@@ -124,10 +124,16 @@ static void serialize_effort(struct job *job, struct saved *saved, struct sink *
   sink_pass(sink, &settings->is_unreduced, sizeof settings->is_unreduced);
   if (!sink_is_reading(sink) || job->checkpoint->has_audit)
     record_serialize(RECORD(job_fields, 0), saved, sink);
-  struct record effort = *RECORD(effort_fields, 48);
-  effort.n -= sink_is_reading(sink) ? 0 : 2;
-  for (uint32_t i = 0; i < job->plan->n_saved; i++)
-    record_serialize(&effort, tasks_effort(&job->tasks, i), sink);
+  struct record record = *RECORD(effort_fields, 48);
+  record.n -= sink_is_reading(sink) ? 0 : 2;
+  for (uint32_t i = 0; i < job->plan->n_saved; i++) {
+    const struct job_task *task = &job->tasks.at[i];
+    struct job_effort effort = task->effort;
+    effort.paths = task->is_done ? task->attempt->paths.n : 0;
+    record_serialize(&record, &effort, sink);
+    if (sink_is_reading(sink))
+      tasks_restore(&job->tasks, i, &effort);
+  }
 }
 
 struct effort_writing {
@@ -264,13 +270,11 @@ void job_file_put(void *context, struct sink *sink) {
   struct job *job = sets->job;
   assert(job->tasks.leader == NULL ||
          job->tasks.leader->task < job->plan->task + job->plan->n_saved);
-  for (uint32_t i = 0; i < job->plan->n_saved; i++)
-    tasks_effort(&job->tasks, i)->paths =
-        job->tasks.at[i].is_done ? job->tasks.at[i].attempt->paths.n : 0;
   put_effort(sets, sink);
   for (uint32_t rank = 0; rank < job->tasks.n_done; rank++)
     for (uint32_t i = 0; i < job->plan->n_saved; i++) {
-      struct attempt *a = job->tasks.at[i].attempt;
+      /* The same functions read an attempt, so they do not take it as const. */
+      struct attempt *a = (struct attempt *)(uintptr_t)job->tasks.at[i].attempt;
       if (!is_saved(&job->tasks.at[i]) || job->tasks.at[i].rank != rank)
         continue;
       sink_put_number(sink, ENTRY_RESULT);
@@ -352,7 +356,7 @@ static bool is_confirmed(struct job *job, struct attempt *a, bool has_audits) {
 /* Restores one complete search as the answer to its task, or leaves that to a new search. */
 static bool take_result(struct job *job, struct sink *sink, bool has_audits) {
   const struct job_request request = take_search(job, sink);
-  struct job_effort *effort = tasks_effort(&job->tasks, request.task);
+  const struct job_effort *effort = &job->tasks.at[request.task].effort;
   struct variant_key key = {0};
   struct ts_paths paths = {0};
   serialize_key(&key, sink);
@@ -372,7 +376,7 @@ static bool take_result(struct job *job, struct sink *sink, bool has_audits) {
     job_keep(job, a, true);
   } else {
     tasks_drop(&job->tasks, a);
-    effort->next_round = 0;
+    TASKS_SET(&job->tasks, request.task, next_round, 0);
   }
   return true;
 }

@@ -180,9 +180,11 @@ static struct driver *finish_check(const struct passes *p, struct driver *first)
 static void withdraw_unconfirmed(struct driver *d, const struct driver *unused) {
   (void)unused;
   for (uint32_t i = 0; i < d->plan.n_tasks; i++)
-    tasks_withdraw_proof(&d->job.tasks, i,
-                         "no error was found under the rules of the version that began the "
-                         "search, but today's do not confirm that: leave out --resume");
+    if (d->job.tasks.at[i].is_done &&
+        d->job.tasks.at[i].attempt->result.verdict == SEARCH_VERIFIED)
+      tasks_doubt(&d->job.tasks, i,
+                  "no error was found under the rules of the version that began the "
+                  "search, but today's do not confirm that: leave out --resume");
 }
 
 /* A search from the oldest checkpoints goes on under rules that have been corrected since. Its

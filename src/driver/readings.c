@@ -12,8 +12,8 @@ static bool has_searched(const struct driver *d) {
 }
 
 /* NULL unless the task has an attempt that was judged. */
-static struct attempt *attempt_of(const struct driver *d, uint32_t task) {
-  struct attempt *a = has_searched(d) ? d->job.tasks.at[task].attempt : NULL;
+static const struct attempt *attempt_of(const struct driver *d, uint32_t task) {
+  const struct attempt *a = has_searched(d) ? d->job.tasks.at[task].attempt : NULL;
   return a != NULL && a->outcome.result != NULL ? a : NULL;
 }
 
@@ -68,9 +68,9 @@ bool readings_has_run(const struct driver *d) {
 static void blame_guesses(struct driver *d, const struct driver *unused) {
   (void)unused;
   for (uint32_t i = 0; i < d->plan.n_tasks; i++) {
-    struct attempt *a = attempt_of(d, i);
-    if (!has_run(a) || a->outcome.reason != NULL)
+    if (!has_run(attempt_of(d, i)) || attempt_of(d, i)->outcome.reason != NULL)
       continue;
+    struct attempt *a = tasks_for_report(&d->job.tasks, i);
     const struct reordering found = reordering_find(a->system.base, &a->result.error.trail,
                                                     d->loaded.budget, d->loaded.arena);
     weak_memory_blame(&a->outcome, found.guess, d->loaded.arena);
@@ -110,19 +110,19 @@ static const char *why_undecided(const struct driver *d, uint32_t task) {
 static void withdraw(struct driver *d, uint32_t task, const struct driver *other,
                      uint32_t cause) {
   struct arena *arena = d->loaded.arena;
-  struct outcome *own = &attempt_of(d, task)->outcome;
+  struct outcome *own = &tasks_for_report(&d->job.tasks, task)->outcome;
   const struct attempt *a = attempt_of(other, cause);
   if (a != NULL && a->outcome.guess_option != NULL) {
-    own->reason = arena_printf(arena, "%s", a->outcome.reason);
     own->guess_option = arena_printf(arena, "%s", a->outcome.guess_option);
-  } else {
-    own->reason = arena_printf(arena,
-                               "no error was found, but another reading of the guesses is "
-                               "undecided (%s); %s",
-                               why_undecided(other, cause),
-                               weak_memory_advice(outcome_weak_memory(own), arena));
+    tasks_doubt(&d->job.tasks, task, arena_printf(arena, "%s", a->outcome.reason));
+    return;
   }
-  outcome_judge(own);
+  tasks_doubt(&d->job.tasks, task,
+              arena_printf(arena,
+                           "no error was found, but another reading of the guesses is "
+                           "undecided (%s); %s",
+                           why_undecided(other, cause),
+                           weak_memory_advice(outcome_weak_memory(own), arena)));
 }
 
 /* A task that `d` could leave out and `other` has not proved, or TS_NONE. */

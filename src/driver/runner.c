@@ -40,7 +40,7 @@ static void lead_or_fall_back(struct scheduler *sched, uint32_t task, double sec
     restart_without_reductions(sched->job);
     schedule_lead(sched, task, seconds);
   } else if (sched->checkpoint->write != NULL) {
-    tasks_effort(sched->tasks, task)->first = 0;
+    TASKS_SET(sched->tasks, task, first, 0);
     plain_search_first(sched, task, NULL);
   }
 }

@@ -51,12 +51,12 @@ static unsigned reductions_of(const struct attempt *a) {
 }
 
 /* A shared task was answered by the search of another. */
-static void answer_all(struct summary *s, const struct job *job, const struct job_sets *sets) {
+static void answer_all(struct summary *s, struct job *job, const struct job_sets *sets) {
   const struct plan *plan = job->plan;
   s->answer = ARENA_ARRAY(plan->loaded->arena, plan->n_tasks, struct outcome_claim);
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
     const struct job_task *task = &job->tasks.at[i];
-    struct attempt *a = task->attempt;
+    struct attempt *a = tasks_for_report(&job->tasks, i);
     if (!is_reported(&job->tasks, i))
       continue;
     struct outcome_claim *answer = &s->answer[s->n_answers++];
@@ -65,16 +65,12 @@ static void answer_all(struct summary *s, const struct job *job, const struct jo
       answer->limit = task->failure != NULL ? SEARCH_MEMORY : limit_of(&job->stop, task);
       continue;
     }
-    if (a->result.limit == SEARCH_ABANDONED)
-      a->result.limit = a->result.ended_by = why_abandoned(job, task);
-    if (!task->is_done)
-      attempt_judge(a);
+    tasks_settle(&job->tasks, i, why_abandoned(job, task));
     if (job->audit.has_disagreement && a->result.error.kind == SEARCH_NO_ERROR &&
-        a->outcome.reason == NULL) {
-      a->outcome.reason =
-          "no error was confirmed, but the interpreter and the compiled model disagree";
-      outcome_judge(&a->outcome);
-    }
+        a->outcome.reason == NULL)
+      tasks_doubt(
+          &job->tasks, i,
+          "no error was confirmed, but the interpreter and the compiled model disagree");
     if (a->task->claim == TS_NONE && a->outcome.verdict == OUTCOME_INCONCLUSIVE &&
         job->audit.failure == NULL)
       a->outcome.faultless = sets->faultless;
@@ -143,7 +139,8 @@ static uint32_t order_of(const struct outcome_claim *c, const struct attempt *a)
 
 /* The most useful violation, and of equally useful ones the first that was found. The errors
  * that answer queries are no violations, so they have no order. */
-static struct attempt *choose_violation(struct summary *s, const struct job_tasks *tasks) {
+static const struct attempt *choose_violation(struct summary *s,
+                                              const struct job_tasks *tasks) {
   const struct plan *plan = tasks->plan;
   const struct job_task *best = NULL;
   uint32_t best_order = 0, n_violations = 0;
@@ -170,14 +167,14 @@ static struct attempt *choose_violation(struct summary *s, const struct job_task
 
 /* Chooses a counterexample, else the first goal that is not reachable, else the first
  * inconclusive attempt, else the first task's. */
-static struct attempt *choose_shown(struct summary *s, const struct job_tasks *tasks) {
-  struct attempt *shown = NULL;
+static const struct attempt *choose_shown(struct summary *s, const struct job_tasks *tasks) {
+  const struct attempt *shown = NULL;
   if (tasks->violation != NULL)
     return choose_violation(s, tasks);
   if (plan_is_for_queries(tasks->plan, tasks->plan->task) && tasks->at[0].attempt != NULL)
     return tasks->at[0].attempt;
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
-    struct attempt *a = is_reported(tasks, i) ? tasks->at[i].attempt : NULL;
+    const struct attempt *a = is_reported(tasks, i) ? tasks->at[i].attempt : NULL;
     if (a != NULL && (shown == NULL || severity(a) > severity(shown)))
       shown = a;
   }
@@ -197,10 +194,10 @@ static bool is_cut(const struct attempt *a) {
 }
 
 /* The largest search, or the largest that ended at a limit; or NULL. */
-static struct attempt *choose_largest(const struct job_tasks *tasks) {
-  struct attempt *best = NULL;
+static const struct attempt *choose_largest(const struct job_tasks *tasks) {
+  const struct attempt *best = NULL;
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
-    struct attempt *a = is_reported(tasks, i) ? tasks->at[i].attempt : NULL;
+    const struct attempt *a = is_reported(tasks, i) ? tasks->at[i].attempt : NULL;
     if (a != NULL && a->variant->profile != NULL &&
         (best == NULL ||
          (is_cut(a) != is_cut(best) ? is_cut(a) : a->result.work > best->result.work)))
@@ -310,16 +307,15 @@ static void report_plan(struct summary *s, const struct job *job, const struct j
   report->is_shortest = job_has_shortest(s->shown);
 }
 
-static const struct outcome *find_unfinished(const struct job *job,
-                                             const struct job_sets *sets) {
-  struct attempt *a = choose_largest(&job->tasks);
+static const struct outcome *find_unfinished(struct job *job, const struct job_sets *sets) {
+  const struct attempt *a = choose_largest(&job->tasks);
   if (a == NULL || !is_cut(a) || job->tasks.violation == NULL || job->stop.has_failed_fast ||
       job->plan->queries.n > 0)
     return NULL;
   struct summary *s = ARENA_NEW(job->plan->loaded->arena, struct summary);
-  s->shown = a;
+  s->shown = tasks_for_report(&job->tasks, attempt_task(a));
   report_plan(s, job, sets);
-  a->outcome.plan = &s->plan;
+  s->shown->outcome.plan = &s->plan;
   return &a->outcome;
 }
 
@@ -335,7 +331,8 @@ void summary_make(struct summary *s, struct job *job, const struct job_sets *set
   const struct plan *plan = job->plan;
   const struct checkpoint *c = job->checkpoint;
   answer_all(s, job, sets);
-  s->shown = choose_shown(s, &job->tasks);
+  const struct attempt *shown = choose_shown(s, &job->tasks);
+  s->shown = shown == NULL ? NULL : tasks_for_report(&job->tasks, attempt_task(shown));
   mark_shown(s, &job->tasks);
   struct outcome *outcome = s->shown == NULL ? &job->blank : &s->shown->outcome;
   if (s->shown == NULL || plan->queries.n == 0)

@@ -75,13 +75,12 @@ static void take_back_proofs(struct job *job) {
     if (!job->tasks.at[i].is_done || a->result.error.kind != SEARCH_NO_ERROR)
       continue;
     const bool is_distrusted = settings_distrust(&job->settings, a);
-    if (!job->is_finished && (is_distrusted || job->audit.has_disagreement))
+    if (!job->tasks.is_finished && (is_distrusted || job->audit.has_disagreement))
       tasks_reopen(&job->tasks, i);
-    else if (is_distrusted)
-      tasks_withdraw_proof(
-          &job->tasks, i,
-          "no error was found, but a reduction of this search has failed a later "
-          "audit: check again with --plan none and without --reduce");
+    else if (is_distrusted && a->result.verdict == SEARCH_VERIFIED)
+      tasks_doubt(&job->tasks, i,
+                  "no error was found, but a reduction of this search has failed a later "
+                  "audit: check again with --plan none and without --reduce");
   }
 }
 
@@ -94,9 +93,10 @@ void job_note_failure(struct job *job, const char *complaint, const char *method
                                        is_first ? "" : ", ", methods);
   if (audit->failure == NULL)
     audit->failure = arena_printf(arena, "%s", complaint);
-  audit->has_withdrawn |= job->is_finished;
+  audit->has_withdrawn |= job->tasks.is_finished;
   progress_end(&job->reporter.line);
-  audit_summary_warn(complaint, job->is_finished ? NULL : methods, job->plan->o->messages);
+  audit_summary_warn(complaint, job->tasks.is_finished ? NULL : methods,
+                     job->plan->o->messages);
 }
 
 void job_distrust(struct job *job, const struct attempt *a, enum check_fact fact,
@@ -119,7 +119,7 @@ void job_distrust_abstraction(struct job *job, const char *complaint) {
 
 void job_dispute(struct job *job, const char *complaint) {
   job->audit.has_disagreement = true;
-  job_note_failure(job, complaint, job->is_finished ? NULL : "the symbolic engine");
+  job_note_failure(job, complaint, job->tasks.is_finished ? NULL : "the symbolic engine");
 }
 
 /* ---- statements ---- */
@@ -323,8 +323,8 @@ static bool job_audit(struct job *job, struct attempt *a) {
 bool job_vouch(struct job *job, struct attempt *a) {
   const bool stands = job_audit(job, a);
   if (a->role != ATTEMPT_ASIDE)
-    tasks_effort(&job->tasks, attempt_task(a))->is_unaudited =
-        job->plan->o->value[OPTION_NO_AUDIT].given;
+    TASKS_SET(&job->tasks, attempt_task(a), is_unaudited,
+              job->plan->o->value[OPTION_NO_AUDIT].given);
   a->outcome.evidence = stands && !settings_distrust(&job->settings, a) ? GATE_AUDITED : 0u;
   return stands;
 }

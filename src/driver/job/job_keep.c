@@ -139,12 +139,14 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
 
 static void settle_errors(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
-    struct attempt *a = job->tasks.at[i].attempt;
-    if (job->tasks.at[i].is_done || a == NULL || a->result.error.kind == SEARCH_NO_ERROR)
+    const struct job_task *task = &job->tasks.at[i];
+    if (task->is_done || task->attempt == NULL ||
+        task->attempt->result.error.kind == SEARCH_NO_ERROR)
       continue;
+    struct attempt *a = tasks_take(&job->tasks, i);
     if (job->stop.ended_by != SEARCH_NO_LIMIT)
       a->result.limit = a->result.ended_by = job->stop.ended_by;
-    tasks_activate(&job->tasks, tasks_take(&job->tasks, i));
+    tasks_activate(&job->tasks, a);
     job_keep(job, a, true);
   }
 }
@@ -155,7 +157,7 @@ static void write_witnesses(struct job *job) {
   const bool is_named = plan->o->value[OPTION_TRAIL].given;
   bool takes_name = is_named && job->tasks.violation == NULL;
   for (uint32_t i = 0, number = 0; i < plan->n_tasks; i++) {
-    struct attempt *a = job->tasks.at[i].attempt;
+    struct attempt *a = tasks_for_report(&job->tasks, i);
     const uint32_t claim = plan->task[i].claim;
     if (claim != TS_NONE && plan->loaded->ts->shape->claim[claim].goal != NULL)
       number++;
@@ -173,6 +175,6 @@ static void write_witnesses(struct job *job) {
 
 void job_finish(struct job *job) {
   settle_errors(job);
+  tasks_finish(&job->tasks);
   write_witnesses(job);
-  job->is_finished = true;
 }

@@ -62,9 +62,10 @@ static void divide(const struct job *job, struct job_request *request) {
 /* A resumed search keeps the riders with which it began, since they decide what it reduces. The
  * probes and the plain search of the leader's task share those that remain. */
 static uint64_t riders_of(struct job *job, const struct job_request *request) {
-  struct job_effort *effort = tasks_effort(&job->tasks, request->task);
+  const struct job_effort *effort = &job->tasks.at[request->task].effort;
   if (request->role == ATTEMPT_LEADING && !checkpoint_is_pending(job->checkpoint))
-    effort->riders = sharing_choose(&job->tasks, request->task, request->stage);
+    TASKS_SET(&job->tasks, request->task, riders,
+              sharing_choose(&job->tasks, request->task, request->stage));
   if (request->role == ATTEMPT_LEADING)
     return effort->riders;
   return request->stage != PLAN_MAIN &&
@@ -191,17 +192,17 @@ static bool set_pauses(struct job *job, const struct job_request *request, struc
       a->observers.survey.model == NULL ? NULL : &a->observers.survey.max.in_place;
   const char *why = job_begin_checkpoints(job, a);
   if (was_pending && search->checkpoint.resume == NULL)
-    tasks_effort(&job->tasks, request->task)->next_round = 0;
+    TASKS_SET(&job->tasks, request->task, next_round, 0);
   return why == NULL || job_refuse(job, why);
 }
 
 /* Lets automatic threads give up if they are slow. A resumed search keeps the setting with
  * which it began, since its threads may have been asked for. */
 static void grant_patience(struct job *job, uint32_t task) {
-  struct job_effort *effort = tasks_effort(&job->tasks, task);
+  const struct job_effort *effort = &job->tasks.at[task].effort;
   if (effort->patience == 0 && job->plan->threads.is_automatic &&
       plan_allows_restart(job->plan) && !checkpoint_is_pending(job->checkpoint))
-    effort->patience = scale_threshold(PACE_PATIENCE);
+    TASKS_SET(&job->tasks, task, patience, scale_threshold(PACE_PATIENCE));
 }
 
 bool job_run_begin(struct job *job, struct job_run *run) {
@@ -299,7 +300,7 @@ static bool is_decisive(const struct job_tasks *tasks, const struct job_request 
  * sooner. */
 static struct attempt *furthest(struct job_tasks *tasks, struct attempt *a) {
   const struct job_task *task = tasks_of(tasks, a);
-  struct attempt *before = task->attempt;
+  const struct attempt *before = task->attempt;
   if (before == NULL || task->is_done || !before->is_repeated ||
       before->result.limit != SEARCH_MEMORY || a->result.limit != SEARCH_MEMORY ||
       a->result.error.kind != SEARCH_NO_ERROR || a->role != ATTEMPT_LEADING ||
@@ -307,7 +308,7 @@ static struct attempt *furthest(struct job_tasks *tasks, struct attempt *a) {
     return a;
   tasks_drop(tasks, a);
   tasks_activate(tasks, tasks_take(tasks, attempt_task(before)));
-  return before;
+  return tasks->active;
 }
 
 /* A search that only used up its share of the time does not end the job. */

@@ -220,16 +220,15 @@ static void repeat_pilot(struct pilot *pilot) {
 
 /* Switches a task between automatic threads and one. The plan's line says so; without a plan, a
  * note does. */
-static void change_threads(struct job *job, struct job_effort *effort,
-                           const struct attempt *a) {
+static void change_threads(struct job *job, const struct attempt *a) {
   assert(a == job->tasks.leader);
   const struct options *o = job->plan->o;
   const struct search_parallel *parallel = &a->result.parallel;
   const uint32_t slow = parallel->ranks > 0 ? parallel->ranks : parallel->partitions;
-  effort->slow_threads = slow;
+  TASKS_SET(&job->tasks, attempt_task(a), slow_threads, slow);
   tasks_set_partitions(&job->tasks, attempt_task(a), slow > 0 ? 0 : count_lanes(job->plan));
   if (slow == 0)
-    effort->patience = a->result.work;
+    TASKS_SET(&job->tasks, attempt_task(a), patience, a->result.work);
   else if (!job->plan->is_automatic && !o->value[OPTION_QUIET].given) {
     progress_end(&job->reporter.line);
     fprintf(o->messages, "note: searching again on one thread: %u made poor progress\n", slow);
@@ -250,10 +249,10 @@ static void stop_merging(struct job *job, const struct attempt *a) {
             why_unmerged(a));
 }
 
-static void use_all_ranks(struct job *job, struct job_effort *effort, const struct attempt *a) {
+static void use_all_ranks(struct job *job, const struct attempt *a) {
   tasks_set_partitions(&job->tasks, attempt_task(a), job->plan->ranks->n);
-  effort->needs_all_ranks = true;
-  effort->slow_threads = 0;
+  TASKS_SET(&job->tasks, attempt_task(a), needs_all_ranks, true);
+  TASKS_SET(&job->tasks, attempt_task(a), slow_threads, 0);
   note_restart(job, "on all ranks: memory ran out on fewer");
   checkpoint_note_exhausted(job->checkpoint, &a->search);
 }
@@ -284,8 +283,8 @@ static void skip_tree(struct job *job, struct attempt *a) {
   keep_exhausted(job, a);
 }
 
-static void stay_lossless(struct job *job, struct job_effort *effort, struct attempt *a) {
-  effort->is_lossless = true;
+static void stay_lossless(struct job *job, struct attempt *a) {
+  TASKS_SET(&job->tasks, attempt_task(a), is_lossless, true);
   job->settings.skips_tree = false;
   note_restart(job, "with exact stores: the states did not fit into a lossy one");
   keep_exhausted(job, a);
@@ -322,7 +321,7 @@ void restart_without_reductions(struct job *job) {
 
 static void lead_alone(struct job *job, const struct attempt *a, bool is_unreduced) {
   if (is_unreduced) {
-    tasks_effort(&job->tasks, attempt_task(a))->is_unreduced = true;
+    TASKS_SET(&job->tasks, attempt_task(a), is_unreduced, true);
     restart_without_reductions(job);
     note_restart(job, "without reductions, whose data leave too little memory");
   }
@@ -342,7 +341,6 @@ static void drop_attempt(struct job *job, struct attempt *a) {
 void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   assert(reason != RESTART_NONE);
   assert(a == job->tasks.active);
-  struct job_effort *effort = tasks_effort(&job->tasks, attempt_task(a));
   switch (reason) {
   case RESTART_NONE:
   case RESTART_PILOT:      /* pilot_search() has advanced its stage */
@@ -350,7 +348,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   case RESTART_MORE_RANKS: /* the next division has them */
     break;
   case RESTART_ALL_RANKS:
-    use_all_ranks(job, effort, a);
+    use_all_ranks(job, a);
     break;
   case RESTART_ONE_RANK:
     job->settings.is_tied = true;
@@ -359,7 +357,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     break;
   case RESTART_EXACT:
     /* The task's later searches respect fairness and run the claim itself. */
-    effort->has_cycle = true;
+    TASKS_SET(&job->tasks, attempt_task(a), has_cycle, true);
     break;
   case RESTART_PROCESS_SLOTS:
     raise_layout_size(&job->settings, native_more_slots(a->variant->loaded->model));
@@ -377,7 +375,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     break;
   case RESTART_SLOW_THREADS:
   case RESTART_THREADS_AGAIN:
-    change_threads(job, effort, a);
+    change_threads(job, a);
     break;
   case RESTART_ONE_THREAD:
     use_one_thread(job, a);
@@ -389,7 +387,7 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     skip_tree(job, a);
     return;
   case RESTART_LOSSLESS:
-    stay_lossless(job, effort, a);
+    stay_lossless(job, a);
     return;
   }
   drop_attempt(job, a);

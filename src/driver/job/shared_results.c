@@ -43,9 +43,8 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   a->search.limit = carrier->search.limit;
   a->outcome.evidence = carrier->outcome.evidence;
   a->outcome.order = carrier->outcome.order;
-  tasks_effort(&job->tasks, task)->is_unaudited = job->plan->o->value[OPTION_NO_AUDIT].given;
-  tasks_effort(&job->tasks, task)->is_shared =
-      is_decisive && a->result.limit == SEARCH_NO_LIMIT;
+  TASKS_SET(&job->tasks, task, is_unaudited, job->plan->o->value[OPTION_NO_AUDIT].given);
+  TASKS_SET(&job->tasks, task, is_shared, is_decisive && a->result.limit == SEARCH_NO_LIMIT);
   job_keep(job, a, is_decisive);
 }
 
@@ -141,8 +140,7 @@ static void confirm(struct job *job, uint32_t task) {
   }
   a->outcome.digits = w->digits;
   job_keep(job, a, true);
-  tasks_effort(&job->tasks, task)->is_shared =
-      job->tasks.at[task].is_done && !request.is_symbolic;
+  TASKS_SET(&job->tasks, task, is_shared, job->tasks.at[task].is_done && !request.is_symbolic);
 }
 
 void shared_results_confirm(struct job *job) {

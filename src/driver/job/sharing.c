@@ -74,11 +74,12 @@ uint64_t sharing_remaining(const struct job_tasks *tasks, uint32_t carrier, uint
 
 static void set_alone(struct job_tasks *tasks, uint32_t carrier, uint64_t riders) {
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
-    tasks_effort(tasks, sharing_task(tasks, carrier, i))->is_alone |= riders >> i & 1;
+    if (riders >> i & 1)
+      TASKS_SET(tasks, sharing_task(tasks, carrier, i), is_alone, true);
 }
 
 void sharing_dissolve(struct job_tasks *tasks, uint32_t carrier, uint64_t riders) {
-  tasks_effort(tasks, carrier)->is_alone = true;
+  TASKS_SET(tasks, carrier, is_alone, true);
   set_alone(tasks, carrier, riders);
 }
 
@@ -148,7 +149,7 @@ void sharing_collect(struct job_tasks *tasks, struct attempt *a) {
   for (; r->refuted != 0; r->refuted &= r->refuted - 1) {
     const uint32_t i = (uint32_t)__builtin_ctzll(r->refuted);
     const uint32_t task = sharing_task(tasks, attempt_task(a), i);
-    tasks_effort(tasks, task)->is_alone = true;
+    TASKS_SET(tasks, task, is_alone, true);
     if (!tasks->at[task].is_done && tasks->at[task].witness == NULL)
       tasks_set_witness(tasks, task, r->witness[i]);
     else

@@ -29,7 +29,6 @@ struct job {
   /* Of job_audit.c. */
   struct audit_summary audit;
   uint32_t n_failures;
-  bool is_finished;  /* see job_finish() */
   uint8_t *executed; /* by statement: some search has executed it */
 };
 

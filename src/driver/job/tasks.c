@@ -5,10 +5,15 @@
 #include "driver/plan/threads.h"
 
 #include <assert.h>
+#include <string.h>
 
 static struct job_task *writable(struct job_tasks *tasks, uint32_t task) {
   assert(task < tasks->plan->n_tasks);
   return (struct job_task *)(uintptr_t)&tasks->at[task];
+}
+
+static struct attempt *kept(struct job_tasks *tasks, uint32_t task) {
+  return (struct attempt *)(uintptr_t)writable(tasks, task)->attempt;
 }
 
 void tasks_init(struct job_tasks *tasks) {
@@ -72,7 +77,7 @@ void tasks_keep(struct job_tasks *tasks, struct attempt *a, bool is_decisive) {
 
 struct attempt *tasks_take(struct job_tasks *tasks, uint32_t task) {
   assert(!tasks->at[task].is_done);
-  struct attempt *a = tasks->at[task].attempt;
+  struct attempt *a = kept(tasks, task);
   writable(tasks, task)->attempt = NULL;
   return a;
 }
@@ -81,7 +86,7 @@ static void undo_completion(struct job_tasks *tasks, struct job_task *t) {
   assert(t->is_done && t->rank < tasks->n_done);
   assert(t->attempt != tasks->violation);
   t->is_done = false;
-  t->effort.is_shared = 0;
+  t->effort.is_shared = false;
   tasks->n_done--;
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++)
     if (tasks->at[i].rank > t->rank)
@@ -98,7 +103,7 @@ void tasks_abandon(struct job_tasks *tasks, uint32_t task) {
   if (t->is_done)
     undo_completion(tasks, t);
   if (t->attempt != NULL)
-    t->attempt->result.limit = SEARCH_ABANDONED;
+    kept(tasks, task)->result.limit = SEARCH_ABANDONED;
 }
 
 const struct attempt *tasks_take_news(struct job_tasks *tasks) {
@@ -128,10 +133,6 @@ struct attempt *tasks_resume(struct job_tasks *tasks, struct attempt *const *slo
     t->suspended[slot - t->suspended] = NULL;
   }
   return a;
-}
-
-struct job_effort *tasks_effort(struct job_tasks *tasks, uint32_t task) {
-  return &writable(tasks, task)->effort;
 }
 
 void tasks_set_partitions(struct job_tasks *tasks, uint32_t task, uint32_t partitions) {
@@ -164,23 +165,77 @@ void tasks_discard(struct job_tasks *tasks, uint32_t task) {
     tasks_discard_stage(tasks, task, stage);
 }
 
-void tasks_withdraw_proof(struct job_tasks *tasks, uint32_t task, const char *why) {
-  struct attempt *a = tasks->at[task].attempt;
-  if (!tasks->at[task].is_done || a->result.verdict != SEARCH_VERIFIED)
-    return;
-  a->outcome.reason = why;
-  outcome_judge(&a->outcome);
-}
-
 void tasks_free(struct job_tasks *tasks) {
   tasks_unwind(tasks, NULL);
   for (uint32_t i = 0; tasks->at != NULL && i < tasks->plan->n_tasks; i++) {
-    tasks_drop(tasks, tasks->at[i].attempt);
+    tasks_drop(tasks, kept(tasks, i));
     tasks_set_witness(tasks, i, NULL);
     tasks_discard(tasks, i);
   }
   assert(tasks->leader == NULL);
   assert(tasks->n_witnesses == 0);
+}
+
+/* ---- the effort ---- */
+
+void tasks_set_effort(struct job_tasks *tasks, uint32_t task, size_t offset, uint64_t value) {
+  assert(offset + sizeof value <= sizeof(struct job_effort));
+  memcpy((char *)&writable(tasks, task)->effort + offset, &value, sizeof value);
+}
+
+void tasks_restore(struct job_tasks *tasks, uint32_t task, const struct job_effort *effort) {
+  writable(tasks, task)->effort = *effort;
+}
+
+void tasks_book(struct job_tasks *tasks, uint32_t task, enum job_account account,
+                uint64_t earned, uint64_t spent) {
+  struct job_effort *e = &writable(tasks, task)->effort;
+  e->earned[account] += earned;
+  e->spent[account] += MIN_OF(spent, UINT64_MAX - e->spent[account]);
+}
+
+void tasks_outgrow_part(struct job_tasks *tasks, uint32_t task, enum job_account account) {
+  writable(tasks, task)->effort.outgrows_part[account] = true;
+}
+
+/* ---- kept attempts ---- */
+
+void tasks_doubt(struct job_tasks *tasks, uint32_t task, const char *why) {
+  kept(tasks, task)->outcome.reason = why;
+  outcome_judge(&kept(tasks, task)->outcome);
+}
+
+void tasks_forget_error(struct job_tasks *tasks, uint32_t task) {
+  kept(tasks, task)->result.error.kind = SEARCH_NO_ERROR;
+  kept(tasks, task)->result.error.trail.initial = TS_NONE;
+}
+
+void tasks_close_product(struct job_tasks *tasks, uint32_t task) {
+  struct attempt *a = kept(tasks, task);
+  const struct loaded *l = a->variant->loaded;
+  struct ts_shape *shape = ARENA_NEW(l->arena, struct ts_shape);
+  *shape = *l->ts->shape;
+  shape->product_of = a->outcome.shape->product_of;
+  a->outcome.shape = shape;
+  system_close(&a->system);
+  (void)system_open(&a->system, l, NULL);
+}
+
+void tasks_finish(struct job_tasks *tasks) {
+  tasks->is_finished = true;
+}
+
+void tasks_settle(struct job_tasks *tasks, uint32_t task, enum search_limit limit) {
+  struct attempt *a = tasks_for_report(tasks, task);
+  if (a->result.limit == SEARCH_ABANDONED)
+    a->result.limit = a->result.ended_by = limit;
+  if (!tasks->at[task].is_done)
+    attempt_judge(a);
+}
+
+struct attempt *tasks_for_report(struct job_tasks *tasks, uint32_t task) {
+  assert(tasks->is_finished);
+  return kept(tasks, task);
 }
 
 /* ---- open tasks ---- */
@@ -283,7 +338,7 @@ void tasks_discard_all(struct job_tasks *tasks) {
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
     tasks_discard(tasks, i);
     /* Short turns on a spare core get nowhere if they have to begin afresh. */
-    tasks_effort(tasks, i)->outgrows_part[JOB_SPARE_TURNS] = true;
+    tasks_outgrow_part(tasks, i, JOB_SPARE_TURNS);
   }
   assert(tasks_suspended_bytes(tasks) == 0);
 }

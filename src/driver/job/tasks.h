@@ -1,8 +1,8 @@
 /* tasks.h - the tasks of a job, and the attempts that they own.
  *
  * An attempt has one owner: the stack of those that are being worked on, or one member of its
- * task. job.h creates attempts and hands them to their tasks. Only tasks.c changes a task; all
- * other files see it as const.
+ * task. job.h creates attempts and hands them to their tasks. Only tasks.c changes a task and
+ * the attempt that it keeps; all other files see them as const, until the report is made.
  */
 #ifndef CAIRN_DRIVER_JOB_TASKS_H
 #define CAIRN_DRIVER_JOB_TASKS_H
@@ -23,7 +23,7 @@ enum job_account {
 };
 
 /* What a task's searches have cost, and what they have shown about how to search it.
- * Checkpoints save the integers (job_file.c), so its flags are integers too. */
+ * All members have one type, for TASKS_SET() and for checkpoints (job_file.c). */
 struct job_effort {
   uint64_t first;        /* the work of its first search, if that was cut short; else 0 */
   uint64_t first_cost;   /* the cost of its first search */
@@ -43,12 +43,12 @@ struct job_effort {
   uint64_t is_unreduced; /* 1: its reduced variant has left too little memory for its search */
   uint64_t is_lossless;  /* 1: its searches do without --allow-lossy */
   uint64_t paths;        /* in a checkpoint: the number of paths that follow its result */
-  bool needs_all_ranks;  /* its main search has run out of memory on fewer */
-  bool outgrows_part[JOB_ACCOUNTS]; /* these slices need more memory than a spare core gets */
+  uint64_t needs_all_ranks;             /* 1: its main search has run out of memory on fewer */
+  uint64_t outgrows_part[JOB_ACCOUNTS]; /* 1: these slices exceed a spare core's memory */
 };
 
 struct job_task {
-  struct attempt *attempt; /* the decisive one, else the one that got furthest, or NULL */
+  const struct attempt *attempt; /* the decisive one, else the one that got furthest, or NULL */
   bool is_done, is_announced;
   uint32_t rank; /* position in the order of completion, once it is done */
   struct job_effort effort;
@@ -73,9 +73,10 @@ struct job_tasks {
   /* The top of the stack, which lets attempts be freed if an arena runs out of memory; and the
    * leading one among them. Either may be NULL. */
   struct attempt *active, *leader;
-  struct attempt *violation; /* the first that was found, or NULL */
-  bool has_news;             /* a violation may not have been announced */
-  bool has_suspended;        /* some search has been suspended */
+  const struct attempt *violation; /* the first that was found, or NULL */
+  bool has_news;                   /* a violation may not have been announced */
+  bool has_suspended;              /* some search has been suspended */
+  bool is_finished;                /* no further search will be made for a task */
 };
 
 static inline const struct job_task *tasks_of(const struct job_tasks *tasks,
@@ -127,8 +128,6 @@ const struct attempt *tasks_take_news(struct job_tasks *);
 void tasks_suspend(struct job_tasks *, struct attempt *, struct attempt *const *slot);
 /* Empties such an element, and returns what it held. The caller then owns that. */
 struct attempt *tasks_resume(struct job_tasks *, struct attempt *const *slot);
-/* The effort is bookkeeping, which the scheduler and the restarts update through this. */
-struct job_effort *tasks_effort(struct job_tasks *, uint32_t task);
 void tasks_set_partitions(struct job_tasks *, uint32_t task, uint32_t partitions);
 void tasks_set_failure(struct job_tasks *, uint32_t task, const char *why);
 /* The task takes ownership of the witness, and frees any earlier one. NULL is allowed. */
@@ -137,8 +136,29 @@ void tasks_set_witness(struct job_tasks *, uint32_t task, struct sharing_witness
 void tasks_discard(struct job_tasks *, uint32_t task);
 /* Only those of this stage. */
 void tasks_discard_stage(struct job_tasks *, uint32_t task, enum plan_stage);
-/* Makes the task inconclusive if a complete search has decided it. */
-void tasks_withdraw_proof(struct job_tasks *, uint32_t task, const char *why);
+
+/* Sets one member of the task's effort. */
+#define TASKS_SET(tasks, task, member, value)                                                  \
+  tasks_set_effort(tasks, task, offsetof(struct job_effort, member), value)
+void tasks_set_effort(struct job_tasks *, uint32_t task, size_t offset, uint64_t value);
+/* Replaces the effort by that of a checkpoint. */
+void tasks_restore(struct job_tasks *, uint32_t task, const struct job_effort *);
+/* Adds to an account. What is spent stays at UINT64_MAX once it has got there. */
+void tasks_book(struct job_tasks *, uint32_t task, enum job_account, uint64_t earned,
+                uint64_t spent);
+void tasks_outgrow_part(struct job_tasks *, uint32_t task, enum job_account);
+
+/* Makes the result of the task's attempt inconclusive. */
+void tasks_doubt(struct job_tasks *, uint32_t task, const char *why);
+/* Removes the error from the result of a done task, for one that only answers a query. */
+void tasks_forget_error(struct job_tasks *, uint32_t task);
+/* Frees the product of a done task. Its outcome still names the claim. */
+void tasks_close_product(struct job_tasks *, uint32_t task);
+void tasks_finish(struct job_tasks *);
+/* Judges the task's attempt if it was not decisive. One that was abandoned ends at `limit`. */
+void tasks_settle(struct job_tasks *, uint32_t task, enum search_limit limit);
+/* After tasks_finish(): the task's attempt or NULL, for the report to complete its outcome. */
+struct attempt *tasks_for_report(struct job_tasks *, uint32_t task);
 
 /* True if there is enough memory to keep suspended searches. */
 bool tasks_may_suspend(const struct job_tasks *);

@@ -87,8 +87,9 @@ void answers_witness(struct job_nets *nets, struct net_run run) {
 }
 
 /* The error of a slice's search is an answer, so it is removed from the result. */
-static void take_witness(struct job_nets *nets, struct attempt *a) {
-  struct search_error *error = &a->result.error;
+static void take_witness(struct job_nets *nets, uint32_t task) {
+  const struct attempt *a = nets->tasks->at[task].attempt;
+  const struct search_error *error = &a->result.error;
   if ((error->kind != SEARCH_INVARIANT && error->kind != SEARCH_DEADLOCK) ||
       error->trail.initial == TS_NONE)
     return;
@@ -99,33 +100,21 @@ static void take_witness(struct job_nets *nets, struct attempt *a) {
     transition[i] = slice->net->original[slice->fire->transition[error->trail.event[i].action]];
   answers_witness(nets, (struct net_run){transition, error->trail.n_events});
   arena_close(scratch);
-  error->kind = SEARCH_NO_ERROR;
-  error->trail.initial = TS_NONE;
+  tasks_forget_error(nets->tasks, task);
 }
 
-/* A product is as large as the net. Of any task but the first, a report reads only its claim.
- */
-static void close_product(struct attempt *a) {
-  const struct loaded *l = a->variant->loaded;
-  struct ts_shape *shape = ARENA_NEW(l->arena, struct ts_shape);
-  *shape = *l->ts->shape;
-  shape->product_of = a->outcome.shape->product_of;
-  a->outcome.shape = shape;
-  system_close(&a->system);
-  (void)system_open(&a->system, l, NULL);
-}
-
-/* A query that its own search has left open goes back to the shared one. */
+/* A query that its own search has left open goes back to the shared one. A product is as large
+ * as the net, and a report reads only that of the first task. */
 static void take_results(struct job_nets *nets) {
   for (uint32_t i = 0; i < nets->plan->n_tasks; i++) {
     struct net_query *query = nets->plan->task[i].query;
     if (i > 0 && nets->tasks->at[i].is_done &&
         nets->tasks->at[i].attempt->system.product != NULL)
-      close_product(nets->tasks->at[i].attempt);
+      tasks_close_product(nets->tasks, i);
     if (query != NULL && query->has_own_search)
       audits_slice(nets, i);
     if (query != NULL && nets->tasks->at[i].is_done)
-      take_witness(nets, nets->tasks->at[i].attempt);
+      take_witness(nets, i);
     if (query != NULL && (nets->tasks->at[i].is_done || nets->tasks->at[i].failure != NULL))
       query->has_own_search = false;
   }

@@ -84,10 +84,10 @@ static bool continues(const struct job_tasks *tasks, uint32_t task) {
 }
 
 static void record_first(struct job_tasks *tasks, uint32_t task, struct job_spent spent) {
-  struct job_effort *effort = tasks_effort(tasks, task);
-  effort->first = tasks->at[task].is_done ? 0 : spent.work;
-  effort->first_cost = spent.cost;
-  effort->first_states = spent.stored < scale_first_states(tasks->plan->o) ? spent.stored : 0;
+  TASKS_SET(tasks, task, first, tasks->at[task].is_done ? 0 : spent.work);
+  TASKS_SET(tasks, task, first_cost, spent.cost);
+  TASKS_SET(tasks, task, first_states,
+            spent.stored < scale_first_states(tasks->plan->o) ? spent.stored : 0);
 }
 
 bool plain_search_first(struct scheduler *sched, uint32_t task, struct attempt *const *slot) {

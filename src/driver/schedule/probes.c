@@ -44,17 +44,24 @@ static uint32_t shares(const struct activity_slice *s) {
              : 0;
 }
 
+/* Counts a slice of the task's probes, and returns the number of those before it. */
+static uint64_t count_slice(const struct activity_slice *s) {
+  const uint64_t before = s->tasks->at[s->task].effort.probes;
+  TASKS_SET(s->tasks, s->task, probes, before + 1);
+  return before;
+}
+
 /* It may cost as much as the first search. */
 static uint64_t run_first(const struct activity_slice *s) {
   assert(probes_come_first(s->sched->plan, s->task));
-  struct job_effort *effort = tasks_effort(s->tasks, s->task);
+  const struct job_effort *effort = &s->tasks->at[s->task].effort;
   const struct job_request request = {.task = s->task,
                                       .stage = PLAN_PROBE,
                                       .role = ATTEMPT_LEADING,
                                       .siblings = (enum search_siblings)s->argument,
                                       .seed = effort->probes};
   bounded_search(s->sched, request, (struct attempt_bounds){.cost = effort->first_cost + 1});
-  effort->probes++;
+  count_slice(s);
   return ACTIVITY_ENDED;
 }
 
@@ -62,7 +69,7 @@ static bool choose_long(const struct activity_slice *s, struct bounded *search) 
   struct job_request *request = &search->run.request;
   request->stage = PLAN_PROBE;
   request->siblings = (enum search_siblings)s->argument;
-  request->seed = tasks_effort(s->tasks, s->task)->probes++;
+  request->seed = count_slice(s);
   request->slot = s->slot;
   search->bounds.cost = s->cost;
   return true;
@@ -99,13 +106,13 @@ static uint64_t account_restarts(const struct activity_slice *s, const struct bo
 }
 
 static uint64_t account_short(const struct activity_slice *s, const struct bounded *search) {
-  tasks_effort(s->tasks, s->task)->short_probes = search->restarts.next - 1;
+  TASKS_SET(s->tasks, s->task, short_probes, search->restarts.next - 1);
   return account_restarts(s, search);
 }
 
 /* Several of these run at once for a task, so each is a sequence with seeds of its own. */
 static bool choose_spare(const struct activity_slice *s, struct bounded *search) {
-  search->run.request.seed = ++tasks_effort(s->tasks, s->task)->probes << SPARE_SEEDS;
+  search->run.request.seed = (count_slice(s) + 1) << SPARE_SEEDS;
   search->restarts.next = 1;
   search->restarts.cuts_last = true;
   return choose_restarts(s, search);

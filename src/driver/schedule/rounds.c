@@ -88,9 +88,9 @@ static double head_start(const struct plan *plan, const struct activity_head *he
 /* Credits the row's account with `earned`, and returns what it may spend. */
 static uint64_t credit(const struct activity_row *row, const struct activity_slice *s,
                        uint64_t earned, const struct round *r) {
-  struct job_effort *effort = tasks_effort(s->tasks, s->task);
+  const struct job_effort *effort = &s->tasks->at[s->task].effort;
   assert(effort->spent[row->account] != ACTIVITY_ENDED);
-  effort->earned[row->account] += earned;
+  tasks_book(s->tasks, s->task, row->account, earned, 0);
   const double all = (double)effort->earned[row->account];
   const double left = row->weight * ((double)effort->first_cost + all) +
                       head_start(s->sched->plan, &row->head, all, r) -

@@ -69,8 +69,8 @@ struct leader {
   uint64_t due; /* the work at the next planned pause */
 };
 
-static struct job_effort *effort_of(const struct leader *l) {
-  return tasks_effort(l->tasks, l->task);
+static const struct job_effort *effort_of(const struct leader *l) {
+  return &l->tasks->at[l->task].effort;
 }
 
 /* Along its critical path. Its work is that of one partition or rank, but its statistics are
@@ -96,15 +96,16 @@ static struct leader_position position_of(const struct leader *l) {
 static void hold_round(struct leader *l) {
   struct scheduler *sched = l->sched;
   const struct search_stats *stats = l->stats;
-  struct job_effort *effort = effort_of(l);
+  const struct job_effort *effort = effort_of(l);
   const uint64_t wait =
       effort->first > 0 ? 0 : bounded_work_to_exceed(scale_first_states(sched->plan->o), stats);
-  effort->next_round = l->work + (wait > 0 ? wait : l->work + effort->first / ROUND_PART + 1);
+  TASKS_SET(l->tasks, l->task, next_round,
+            l->work + (wait > 0 ? wait : l->work + effort->first / ROUND_PART + 1));
   if (wait == 0) {
     const uint64_t cost = cost_so_far(l);
     const uint64_t added = cost > effort->credited ? cost - effort->credited : 0;
     const struct leader_position at = position_of(l);
-    effort->credited = cost;
+    TASKS_SET(l->tasks, l->task, credited, cost);
     sched->sets->saved.state_cost = (effort->first_cost + cost) /
                                     (tasks_first_states(l->tasks, effort) + stats->stored + 1);
     /* A sequential breadth-first search updates its depth only for reports. */

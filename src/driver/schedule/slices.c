@@ -19,17 +19,11 @@ static const double WAIT_SECONDS = 0.002; /* between two looks at the rest of th
 
 /* ---- accounts ---- */
 
-static void charge(const struct activity_row *row, const struct activity_slice *s,
-                   uint64_t cost) {
-  uint64_t *spent = &tasks_effort(s->tasks, s->task)->spent[row->account];
-  *spent = cost == ACTIVITY_ENDED || *spent == ACTIVITY_ENDED ? ACTIVITY_ENDED : *spent + cost;
-}
-
 static void conclude(const struct activity_row *row, const struct activity_slice *s,
                      const struct bounded *search) {
   const struct activity *activity = row->activity;
-  charge(row, s,
-         activity->account != NULL ? activity->account(s, search) : search->run.spent.cost);
+  tasks_book(s->tasks, s->task, row->account, 0,
+             activity->account != NULL ? activity->account(s, search) : search->run.spent.cost);
   reporter_announce(s->sched->reporter);
   budget_trim();
 }
@@ -75,7 +69,7 @@ static struct beside *first_due(const struct scheduler *sched, uint64_t work) {
 
 /* A spare core has cost the leader nothing, so what it could not do is not repeated. */
 static void repeat_in_pause(struct scheduler *sched, struct beside *taken) {
-  tasks_effort(sched->tasks, taken->slice.task)->outgrows_part[taken->row->account] = true;
+  tasks_outgrow_part(sched->tasks, taken->slice.task, taken->row->account);
   tasks_drop(sched->tasks, taken->search.run.attempt);
   if (taken->slice.phase != ACTIVITY_SPARE && !stop_is_due(sched->stop))
     bounded_nest(sched, &taken->search);
@@ -212,7 +206,7 @@ bool slices_run(const struct activity_row *row, const struct activity_slice *s,
   if (at != NULL && row->activity->choose != NULL)
     has_run = run_search(row, *s, at);
   else
-    charge(row, s, row->activity->run(s));
+    tasks_book(s->tasks, s->task, row->account, 0, row->activity->run(s));
   assert(sched->tasks->active == sched->tasks->leader);
   cpu_charge(&sched->cpu, outer);
   return has_run;
