@@ -273,7 +273,7 @@ void job_file_put(void *context, struct sink *sink) {
   put_effort(sets, sink);
   for (uint32_t rank = 0; rank < job->tasks.n_done; rank++)
     for (uint32_t i = 0; i < job->plan->n_saved; i++) {
-      /* The same functions read an attempt, so they do not take it as const. */
+      /* The serializers take no const, but when writing they leave the attempt as it was. */
       struct attempt *a = (struct attempt *)(uintptr_t)job->tasks.at[i].attempt;
       if (!is_saved(&job->tasks.at[i]) || job->tasks.at[i].rank != rank)
         continue;

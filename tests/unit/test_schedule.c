@@ -94,7 +94,6 @@ STUB(bool stages_may_probe(const struct plan *p, const struct plan_task *t), fal
 STUB(bool stages_may_use_sets(const struct plan *p), false)
 STUB(bool plan_needs_components(const struct plan *p, const struct plan_task *t), false)
 STUB(size_t threads_stack_bytes(const struct loaded *l), 0)
-STUB(void tasks_outgrow_part(struct job_tasks *j, uint32_t task, enum job_account a), )
 STUB(void attempt_clear_result(struct attempt *a), )
 
 void tasks_book(struct job_tasks *tasks, uint32_t task, enum job_account account,
@@ -104,8 +103,9 @@ void tasks_book(struct job_tasks *tasks, uint32_t task, enum job_account account
   effort->spent[account] = spent == ACTIVITY_ENDED ? spent : effort->spent[account] + spent;
 }
 
-void tasks_set_effort(struct job_tasks *tasks, uint32_t task, size_t offset, uint64_t value) {
-  memcpy((char *)&scene.task[task].effort + offset, &value, sizeof value);
+void tasks_set_effort(struct job_tasks *tasks, uint32_t task, const uint64_t *member,
+                      uint64_t value) {
+  *(uint64_t *)(uintptr_t)member = value;
 }
 
 bool job_run_begin(struct job *job, struct job_run *run) {

@@ -5,7 +5,6 @@
 #include "driver/plan/threads.h"
 
 #include <assert.h>
-#include <string.h>
 
 static struct job_task *writable(struct job_tasks *tasks, uint32_t task) {
   assert(task < tasks->plan->n_tasks);
@@ -178,9 +177,12 @@ void tasks_free(struct job_tasks *tasks) {
 
 /* ---- the effort ---- */
 
-void tasks_set_effort(struct job_tasks *tasks, uint32_t task, size_t offset, uint64_t value) {
-  assert(offset + sizeof value <= sizeof(struct job_effort));
-  memcpy((char *)&writable(tasks, task)->effort + offset, &value, sizeof value);
+void tasks_set_effort(struct job_tasks *tasks, uint32_t task, const uint64_t *member,
+                      uint64_t value) {
+  struct job_effort *effort = &writable(tasks, task)->effort;
+  const size_t offset = (uintptr_t)member - (uintptr_t)effort;
+  assert(offset < sizeof *effort);
+  *(uint64_t *)((char *)effort + offset) = value;
 }
 
 void tasks_restore(struct job_tasks *tasks, uint32_t task, const struct job_effort *effort) {
@@ -192,10 +194,6 @@ void tasks_book(struct job_tasks *tasks, uint32_t task, enum job_account account
   struct job_effort *e = &writable(tasks, task)->effort;
   e->earned[account] += earned;
   e->spent[account] += MIN_OF(spent, UINT64_MAX - e->spent[account]);
-}
-
-void tasks_outgrow_part(struct job_tasks *tasks, uint32_t task, enum job_account account) {
-  writable(tasks, task)->effort.outgrows_part[account] = true;
 }
 
 /* ---- kept attempts ---- */
@@ -338,7 +336,7 @@ void tasks_discard_all(struct job_tasks *tasks) {
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
     tasks_discard(tasks, i);
     /* Short turns on a spare core get nowhere if they have to begin afresh. */
-    tasks_outgrow_part(tasks, i, JOB_SPARE_TURNS);
+    TASKS_SET(tasks, i, outgrows_part[JOB_SPARE_TURNS], true);
   }
   assert(tasks_suspended_bytes(tasks) == 0);
 }

@@ -139,14 +139,14 @@ void tasks_discard_stage(struct job_tasks *, uint32_t task, enum plan_stage);
 
 /* Sets one member of the task's effort. */
 #define TASKS_SET(tasks, task, member, value)                                                  \
-  tasks_set_effort(tasks, task, offsetof(struct job_effort, member), value)
-void tasks_set_effort(struct job_tasks *, uint32_t task, size_t offset, uint64_t value);
+  tasks_set_effort(tasks, task, &(tasks)->at[task].effort.member, value)
+void tasks_set_effort(struct job_tasks *, uint32_t task, const uint64_t *member,
+                      uint64_t value);
 /* Replaces the effort by that of a checkpoint. */
 void tasks_restore(struct job_tasks *, uint32_t task, const struct job_effort *);
 /* Adds to an account. What is spent stays at UINT64_MAX once it has got there. */
 void tasks_book(struct job_tasks *, uint32_t task, enum job_account, uint64_t earned,
                 uint64_t spent);
-void tasks_outgrow_part(struct job_tasks *, uint32_t task, enum job_account);
 
 /* Makes the result of the task's attempt inconclusive. */
 void tasks_doubt(struct job_tasks *, uint32_t task, const char *why);

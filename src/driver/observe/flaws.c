@@ -10,6 +10,7 @@
 #include "net/conditions.h"
 #include "net/final.h"
 #include "net/pump.h"
+#include "report/result/audit.h"
 #include "search/frontier/frontier.h"
 #include "search/gate.h"
 #include "search/symbolic/symbolic.h"
@@ -217,7 +218,10 @@ static enum finding search_sets(struct future *f, const struct loaded *l, bool i
   if (r->answer[1].verdict == SYMBOLIC_HOLDS && r->reached != NULL)
     found =
         f->index == TS_NOT_REVERSIBLE && symbolic_contains(s, f->initial) ? REFUTED : CONFIRMED;
-  found = r->complaint != NULL ? UNKNOWN : found;
+  if (r->complaint != NULL) {
+    audit_summary_warn(r->complaint, "the symbolic engine", l->o->messages);
+    found = UNKNOWN;
+  }
   symbolic_close(s);
   return found;
 }

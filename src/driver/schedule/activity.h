@@ -33,7 +33,8 @@ struct activity_slice {
       *slot; /* for a search that it suspends; the job may empty it at any time */
 };
 
-/* In place of a cost that was spent: the task gets no more slices from this row. */
+/* In place of a cost that was spent: the task gets no more slices from this row. It is
+ * the value at which tasks_book() stays. */
 #define ACTIVITY_ENDED UINT64_MAX
 
 /* A row with phases needs `shares`. ACTIVITY_OPENING and ACTIVITY_CLOSING have no leader, so

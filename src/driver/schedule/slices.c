@@ -69,7 +69,7 @@ static struct beside *first_due(const struct scheduler *sched, uint64_t work) {
 
 /* A spare core has cost the leader nothing, so what it could not do is not repeated. */
 static void repeat_in_pause(struct scheduler *sched, struct beside *taken) {
-  tasks_outgrow_part(sched->tasks, taken->slice.task, taken->row->account);
+  TASKS_SET(sched->tasks, taken->slice.task, outgrows_part[taken->row->account], true);
   tasks_drop(sched->tasks, taken->search.run.attempt);
   if (taken->slice.phase != ACTIVITY_SPARE && !stop_is_due(sched->stop))
     bounded_nest(sched, &taken->search);
