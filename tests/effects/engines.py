@@ -60,6 +60,7 @@ CUT = """
 byte x;
 active proctype P() { accept: x = 300; do :: x == 44 -> x = 45 :: x == 45 -> x = 44 od }
 """
+COUNTS_UP = "active proctype P() { int i; select (i : 1 .. 40); accept: assert(i != 20) }"
 SELECTS = """
 active proctype P() { byte my_v; select(my_v : 0 .. 3); do :: my_v = 1 - my_v od }
 ltl p { [] <> (true) }
@@ -137,6 +138,7 @@ CASES = {
     "--no-parents": (["--no-parents"], [], WRONG),
     "--quiet": (["--quiet"], [], MODEL),
     "--stats": (["--stats"], [], MODEL),
+    "--details": (["--details"], [], COUNTS_UP),
     "--diagnostics": (["--diagnostics", "json"], ["--warn", "truncation"], CUT),
     "--color": (["--color", "always"], [], MODEL),
     "--help": (["--help"], [], MODEL),

@@ -106,7 +106,7 @@ CASES = [
 ]
 SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --allow-lossy --move-after --runs --threads --mpi --max-errors --all-trails --keep-going --memory --time --checkpoint --resume
 --max-states --max-depth --trail --json --force --no-parents --seed --quiet --stats --diagnostics --color --help --progress --self-check
---no-abstraction --no-audit --disk --disk-folder
+--no-abstraction --details --no-audit --disk --disk-folder
 --profile --vary --vary-all --fail-vacuous --shortcuts --expect --fail-fast""".split()
 OTHERS = [(command, words) for command in ("sim", "graph", "info")
           for words in (["--define", "MOST=3"], ["--send-full", "lose"], ["--end-queues", "empty"], ["--spin"], ["--token-bits", "16"],
