@@ -47,7 +47,7 @@ active proctype Mix() {
 }
 active proctype Slow() { int i; do :: d_step { for (i : 1 .. 20000) { skip }; assert(i > 0); i = 0 } od }
 """)
-    answer = t.check("m.pml")
+    answer = t.check("m.pml", "--no-abstraction")  # hiding the three variables would prove it at once
     assert answer["engine"] == "symbolic" and answer["sets"]["work"] > max(2 ** 24, 100 * answer["states"]["stored"])
 
 
