@@ -11,6 +11,7 @@
  */
 #include "search/save.h"
 #include "search/error/errors.h"
+#include "search/migration/estimate.h"
 #include "search/migration/migration.h"
 #include "search/polling.h"
 #include "search/tree/tree.h"
@@ -40,6 +41,11 @@ static const struct record_field found_fields[] = {
     FIELD("order", found.order, 24),
     FIELD("is_held", holds_error_node, RECORD_ADDED),
     FIELD("copy_failed_in", migration.copy_failed_in, RECORD_ADDED),
+    FIELD("estimates.limit", migration.saved.limit, RECORD_ADDED),
+    FIELD("estimates.n", migration.saved.n, RECORD_ADDED),
+    FIELD("estimates.kind", migration.saved.kind, RECORD_ADDED),
+    FIELD("estimates.size", migration.saved.size, RECORD_ADDED),
+    FIELD("estimates.states", migration.saved.states, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -174,10 +180,14 @@ static void serialize_error_kind(struct search_error *error, struct sink *sink) 
   sink_pass(sink, &error->in_last_event, sizeof error->in_last_event);
 }
 
-/* The first error, and its trail if that was built. */
+/* The first error, and its trail if that was built. Its record also holds the estimates. */
 static bool serialize_error(struct search *s, struct sink *sink) {
   serialize_error_kind(&s->result->error, sink);
+  if (!sink_is_reading(sink))
+    search_save_estimates(s);
   record_serialize(RECORD(found_fields, 32), s, sink);
+  if (sink_is_reading(sink))
+    search_restore_estimates(s);
   const bool fine = serialize_trail(s->result, sink);
   if (sink_is_reading(sink))
     s->kept_trail = s->result->error.trail.event;

@@ -158,6 +158,35 @@ bool search_estimate_stores(struct search *s) {
   return s->result->n_estimates > 0;
 }
 
+void search_save_estimates(struct search *s) {
+  struct search_saved_estimates *saved = &s->migration.saved;
+  *saved = (struct search_saved_estimates){.limit = budget_limit(s->budget),
+                                           .n = s->result->n_estimates};
+  for (uint32_t i = 0; i < saved->n; i++) {
+    const struct search_estimate *e = &s->result->estimate[i];
+    saved->kind[i] = store_position(e->kind);
+    saved->size[i][0] = e->bytes;
+    saved->size[i][1] = e->low;
+    saved->size[i][2] = e->high;
+    saved->states[i] = e->states;
+  }
+}
+
+void search_restore_estimates(struct search *s) {
+  const struct search_saved_estimates *saved = &s->migration.saved;
+  if (saved->n == 0 || saved->n > SEARCH_MAX_ESTIMATES ||
+      saved->limit <= budget_limit(s->budget) / 2)
+    return;
+  s->migration.estimated = true;
+  s->result->n_estimates = 0;
+  for (uint32_t i = 0; i < saved->n; i++)
+    for (uint32_t k = 0; store_kinds[k] != NULL; k++)
+      if (k == saved->kind[i])
+        insert_estimate(s->result, (struct search_estimate){
+                                       store_kinds[k], saved->size[i][0], saved->size[i][1],
+                                       saved->size[i][2], saved->states[i]});
+}
+
 uint32_t search_note_growth(void *worker, struct rows *rows, uint32_t from, uint32_t to,
                             bool put) {
   const struct worker *w = worker;

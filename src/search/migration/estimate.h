@@ -23,6 +23,11 @@ struct curve;
  * omits stores whose trial runs out of memory, and those that reconstruct states. */
 bool search_estimate_stores(struct search *);
 
+/* These copy the estimates to migration.saved, and back. A resumed search may have too little
+ * memory left to make good ones. With twice the budget it has enough, and makes its own. */
+void search_save_estimates(struct search *);
+void search_restore_estimates(struct search *);
+
 typedef void search_function(const struct ts *, const struct search_options *, struct budget *,
                              struct search_result *);
 /* If a search that is now closed ran out of memory, makes the trial searches with this
