@@ -148,7 +148,8 @@ def reach(t, *words):
 def check_auto_leaves_a_store_that_deleted_states_fill(t):
     if t.is_sanitized():
         t.skip("the parts of the budget are too large")
-    words = [t.file("m.pml", UNSHARED), "--compiler", "tcc", "--disk-folder", ".", "--memory", t.room(3)]
+    # With about 3 MiB, a few pages decide whether the tree gets through.
+    words = [t.file("m.pml", UNSHARED), "--compiler", "tcc", "--disk-folder", ".", "--memory", t.room(3.3)]
     for method in CACHE, [*CACHE, "--order", "bbfs:100"]:
         assert "--store full" in reach(t, *words, *method, "--store", "tree")[0].partition("\nadvice")[2]
         answer = t.check(*words, *method)
