@@ -215,6 +215,13 @@ def check_a_lost_message_is_marked(t):
     assert "c ! 1\n" in shown and "c ! 2 (lost: the channel is full)\n" in shown, shown
 
 
+def check_a_select_of_the_priority(t):
+    for low, error in (0, "model error: priority out of range"), (1, "assertion: _priority != 3"):
+        t.file("m.pml", f"byte x = {low}; active proctype p() {{ select(_priority : x .. 4); assert(_priority != 3) }}")
+        assert t.run("check", "m.pml", "--force", status=1).stdout.startswith(f"violated: {error}")
+        assert t.run("trail", "m.pml", "m.trail").stdout.startswith(f"violated: {error}")
+
+
 def check_a_select_is_one_step(t):
     for declared, around in [("active proctype p() { byte v;", "%s"), ("byte v; active proctype p() {", "%s"),
                              ("active proctype p() { byte v;", "atomic { skip; %s; skip }")]:

@@ -91,6 +91,8 @@ const struct ir_expr *evaluate_failing(const struct evaluation *e, const struct 
 
 uint32_t evaluate_slot(const struct evaluation *e, const struct ir_expr *x) {
   struct reader r;
+  if (x->kind != IR_VARIABLE && x->kind != IR_ELEMENT && x->kind != IR_FOREIGN)
+    return TS_NONE;
   const uint32_t slot = step_cell(open_reader(&r, e), x);
   return is_known(&r) ? slot : TS_NONE;
 }

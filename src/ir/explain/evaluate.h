@@ -29,8 +29,8 @@ struct ir_value evaluate(const struct evaluation *, const struct ir_expr *);
  * short-circuit evaluation skips are not examined. */
 const struct ir_expr *evaluate_failing(const struct evaluation *, const struct ir_expr *);
 
-/* The slot of a VARIABLE, ELEMENT or FOREIGN expression. TS_NONE if it is a constant or does
- * not exist. */
+/* The slot of a VARIABLE, ELEMENT or FOREIGN expression. TS_NONE if it is a constant, does
+ * not exist, or is of another kind, such as `_priority`. */
 uint32_t evaluate_slot(const struct evaluation *, const struct ir_expr *);
 
 /* The live instance that has this process number, or NULL. */
