@@ -203,12 +203,12 @@ static bool has_uncheckable(const struct outcome *run) {
   return run->system->n_unchecked > 0;
 }
 
-/* `name` is NULL if no option would help. */
-static void add_claim(struct list *list, const char *what, const char *name, uint32_t *named) {
+static void add_claim(struct list *list, const char *what, const char *name, bool is_oversized,
+                      uint32_t *named) {
   if ((*named)++ >= CHECKED_MAX_CLAIMS)
     return;
   begin_item(list);
-  if (name == NULL)
+  if (is_oversized)
     fprintf(list->out, "%s (too large)", what);
   else
     fprintf(list->out, "%s (--claim %s)", what, name);
@@ -220,11 +220,11 @@ static void add_claims(const struct outcome *run, bool omits_planned, struct lis
   for (uint32_t i = 0; i < run->system->n_claims; i++) {
     const struct claim *claim = &run->system->claim[i];
     if (!claim_is_label(claim) && !was_searched(run, claim, omits_planned))
-      add_claim(list, claim->description, is_too_large(claim) ? NULL : claim->name, &named);
+      add_claim(list, claim->description, claim->name, is_too_large(claim), &named);
   }
   for (uint32_t i = 0; i < ts_notes(run->system)->n_unselected; i++)
     add_claim(list, ts_notes(run->system)->unselected[i], ts_notes(run->system)->unselected[i],
-              &named);
+              false, &named);
   add_rest(list, named);
 }
 

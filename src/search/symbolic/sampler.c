@@ -64,7 +64,8 @@ static bool take_step(struct sampler *w, bool timeout) {
   return end == TS_PASSED;
 }
 
-static uint64_t take_steps(struct sampler *w, uint64_t steps) {
+/* Not inlined, which keeps its variables out of the frame that calls setjmp(). */
+static __attribute__((noinline)) uint64_t take_steps(struct sampler *w, uint64_t steps) {
   const uint64_t patience = (uint64_t)PATIENCE * w->follower->stepper->n_processes;
   uint64_t n = 0;
   for (uint64_t idle = 0; n < steps && idle < patience + patience / 2 && sampler_goes_on(w);) {
