@@ -13,7 +13,7 @@ import sys
 import time
 
 from harness import ENDLESS, MIXED, ROUND, huge, large, main
-from readiness import HANG_SECONDS, Progress, catches, is_blocked, wait_until
+from readiness import HANG_SECONDS, Progress, wait_until, waits_for
 from threads import C_MODEL
 
 
@@ -323,7 +323,7 @@ def check_interrupted_reading(t):
     os.mkfifo(t.folder / "m.dve")
     for path in ["m.dve", "-"]:
         process = t.start("check", "--json", "out.json", path, stdin=subprocess.PIPE)
-        wait_until(process, lambda: catches(process, signal.SIGTERM) and is_blocked(process))
+        wait_until(process, lambda: waits_for(process, signal.SIGTERM))
         process.send_signal(signal.SIGTERM)
         process.wait(timeout=HANG_SECONDS)
         assert process.returncode == 3 and b"interrupted" in process.stderr.read(), path

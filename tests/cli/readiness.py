@@ -20,14 +20,22 @@ def wait_until(process, condition):
     return value
 
 
-def status(process, field):
-    lines = Path(f"/proc/{process.pid}/status").read_text().splitlines()
+def status_of(pid, field):
+    lines = Path(f"/proc/{pid}/status").read_text().splitlines()
     return next(line.split()[1] for line in lines if line.startswith(field + ":"))
 
 
-def catches(process, number):
-    """Whether the process has installed a handler for the signal."""
-    return bool(int(status(process, "SigCgt"), 16) >> (number - 1) & 1)
+def status(process, field):
+    return status_of(process.pid, field)
+
+
+def waits_for(process, number):
+    """Whether the process and its children are all blocked, with a handler for the signal."""
+    def waits(pid):
+        return int(status_of(pid, "SigCgt"), 16) >> (number - 1) & 1 and status_of(pid, "State") == "S"
+
+    children = Path(f"/proc/{process.pid}/task/{process.pid}/children")
+    return waits(process.pid) and all(map(waits, children.read_text().split()))
 
 
 def ignores(process, number):
@@ -37,10 +45,6 @@ def ignores(process, number):
 def has_grown_to(process, mib):
     """Whether the process has had so much resident memory, which a long search takes."""
     return int(status(process, "VmHWM")) >= mib * 1024
-
-
-def is_blocked(process):
-    return status(process, "State") == "S"
 
 
 class Progress:
