@@ -60,12 +60,18 @@ FILES = ["--disk-folder", "files", "--compiler", "tcc", "--plan", "none", "--for
 
 
 def preload(t):
-    if sys.platform != "linux" or os.environ.get("CAIRN_LAYER") == "posix" or t.is_sanitized():
+    if sys.platform != "linux" or os.environ.get("CAIRN_LAYER") == "posix":
         t.skip("no library can be preloaded")
     t.need("cc")
     (t.folder / "files").mkdir()
     subprocess.run(["cc", "-shared", "-fPIC", "-o", "shim.so", t.file("shim.c", SHIM)], cwd=t.folder, check=True)
     t.environment["LD_PRELOAD"] = str(t.folder / "shim.so")
+
+
+def tight_budget(t, mib):
+    if t.is_sanitized():
+        t.skip("the parts of the budget are too large")
+    return t.room(mib)
 
 
 def expect_damage_noticed(t, words, status, tries):
@@ -91,7 +97,7 @@ def check_a_damaged_queue_gives_no_proof(t):
     preload(t)
     t.file("m.pml", WIDE)
     expect_damage_noticed(t, ["check", "m.pml", "-D", "MOST=99", *FILES, "--store", "automaton", "--no-parents",
-                              "--memory", t.room(6)], 0, 3)
+                              "--memory", tight_budget(t, 6)], 0, 3)
 
 
 @large
@@ -99,7 +105,7 @@ def check_damaged_parent_links_give_no_trail(t):
     preload(t)
     t.file("m.pml", WIDE)
     expect_damage_noticed(t, ["check", "m.pml", "-D", "MOST=35", *FILES, "--store", "automaton",
-                              "--memory", t.room(6)], 1, 2)
+                              "--memory", tight_budget(t, 6)], 1, 2)
 
 
 @large
@@ -114,7 +120,7 @@ def check_a_damaged_log_does_not_conform(t):
 def check_a_full_disk_is_no_worse_than_none(t):
     """In this memory, the states fit into sorted runs, but not if they come there through `tree`."""
     preload(t)
-    words = ["check", DIALS, *FILES, "--memory", t.room(10.5), "--json", "-"]
+    words = ["check", DIALS, *FILES, "--memory", tight_budget(t, 10.5), "--json", "-"]
     assert json.loads(t.run(*words, "--disk", "0").stdout)["states"]["stored"] == 9 ** 6
     done = t.run(*words, preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (100000, 100000)))
     assert [move["to"] for move in json.loads(done.stdout)["moves"]] == ["sorted"] and "again" not in done.stderr
@@ -129,7 +135,7 @@ def check_a_full_disk_is_no_worse_than_none(t):
 def check_a_page_that_cannot_be_written_stays_in_memory(t):
     preload(t)
     t.environment["ROOM"] = "30000"
-    answer = t.check(DIALS, *FILES, "--store", "sorted", "--memory", t.room(14))
+    answer = t.check(DIALS, *FILES, "--store", "sorted", "--memory", tight_budget(t, 14))
     assert answer["states"]["stored"] == 9 ** 6 and 0 < answer["memory"]["disk"] < 50000, answer["memory"]
 
 
