@@ -244,9 +244,10 @@ static uintptr_t name_variable(struct untracked *u, const struct chunk *c, uintp
   for (uint32_t i = 0; i < u->n_named; i++)
     if (u->named[i].begin <= at && at < u->named[i].end)
       return u->named[i].end;
-  const size_t bytes = u->code->cc.symbol == NULL ? 0
-                                                  : object_variable_at((const void *)at, &begin,
-                                                                       symbol, sizeof symbol);
+  const struct object_file model = {.symbol = u->code->cc.symbol, .fd = u->code->cc.fd};
+  const size_t bytes = model.symbol == NULL ? 0
+                                            : object_variable_at(model, (const void *)at,
+                                                                 &begin, symbol, sizeof symbol);
   if (bytes > 0)
     list_name(u, symbol);
   u->named[u->n_named] = bytes > 0 ? (struct region){begin, begin + bytes}

@@ -1,8 +1,6 @@
 #!/usr/bin/env python3
 """A search is no proof if steps depend on C memory outside the state. Memory that decides nothing keeps the proof."""
 
-import os
-import re
 import sys
 
 from foreign import model
@@ -12,19 +10,12 @@ from harness import large, main
 TILLS = "c_decl { %s }\nactive [2] proctype till() { do :: c_code { %s; }; assert(c_expr { %s }) od }\n"
 
 
-def points_to(said, name):
-    """The POSIX layer removes a compiled model's file once it is loaded, and with it the names of its variables."""
-    if os.environ.get("CAIRN_LAYER") == "posix" and name not in said:
-        return re.search(r"\((changed at m\.pml:\d+|a static variable)\)", said)
-    return name in said
-
-
 def depends(t, name, *words, text=None):
     if text is not None:
         t.file("m.pml", text)
         words = ("m.pml", "--allow-c", *words)
     said = t.run("check", "-q", *words, status=3).stdout
-    assert "steps depend on C memory outside the state" in said and points_to(said, name), (text, said)
+    assert "steps depend on C memory outside the state" in said and name in said, (text, said)
 
 
 def holds(t, text, *words):
@@ -127,7 +118,7 @@ def check_files_and_locks_do_not_hide_it(t):
 def untested(t, text, *words):
     t.file("m.pml", text)
     said = t.run("check", "-q", "m.pml", "--allow-c", *words, status=3).stdout
-    assert "prevents a test" in said and points_to(said, "'sold'") and "c_track" in said, (text, said)
+    assert "prevents a test" in said and "'sold'" in said and "c_track" in said, (text, said)
 
 
 def check_a_change_that_cannot_be_tested_is_no_proof(t):

@@ -85,13 +85,22 @@ static bool find_variable(int fd, const ElfW(Shdr) * table, uintptr_t offset, El
   return false;
 }
 
+/* A new descriptor for the file of the object that `info` describes, or -1. */
+static int open_file_of(const Dl_info *info, struct object_file model) {
+  Dl_info own;
+  if (dladdr(model.symbol, &own) != 0 && own.dli_fbase == info->dli_fbase)
+    return fcntl(model.fd, F_DUPFD_CLOEXEC, 0);
+  return open(info->dli_fname, O_RDONLY | O_CLOEXEC);
+}
+
 /* The loader does not map the table of static names, so it is read from the file. */
-size_t object_variable_at(const void *address, uintptr_t *begin, char *name, size_t size) {
+size_t object_variable_at(struct object_file model, const void *address, uintptr_t *begin,
+                          char *name, size_t size) {
   Dl_info info;
   elf_header header;
   ElfW(Shdr) table, names;
   ElfW(Sym) symbol = {0};
-  const int fd = dladdr(address, &info) == 0 ? -1 : open(info.dli_fname, O_RDONLY | O_CLOEXEC);
+  const int fd = dladdr(address, &info) == 0 ? -1 : open_file_of(&info, model);
   if (fd < 0)
     return 0;
   bool is_found = false;

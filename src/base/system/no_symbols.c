@@ -22,8 +22,9 @@ void object_substitute_in(void *memory, size_t bytes) {
   (void)memory, (void)bytes;
 }
 
-size_t object_variable_at(const void *address, uintptr_t *begin, char *name, size_t size) {
-  (void)address, (void)begin, (void)name, (void)size;
+size_t object_variable_at(struct object_file model, const void *address, uintptr_t *begin,
+                          char *name, size_t size) {
+  (void)model, (void)address, (void)begin, (void)name, (void)size;
   return 0;
 }
 

@@ -31,9 +31,17 @@ const void *object_substitute(const char *name);
 /* Makes the same replacements in code that libtcc has linked, by the functions' addresses. */
 void object_substitute_in(void *memory, size_t bytes);
 
+/* A loaded object whose file may have no name any more. */
+struct object_file {
+  const void *symbol; /* any address in the object */
+  int fd;             /* its file, open for reading, or -1 */
+};
+
 /* Writes the name of the variable at this address, which may be static, and returns its size
- * and in *begin its address. Returns 0 if the object's file does not tell. */
-size_t object_variable_at(const void *address, uintptr_t *begin, char *name, size_t size);
+ * and in *begin its address. The variable may be in `model` or in any other loaded object.
+ * Returns 0 if the object's file does not tell. */
+size_t object_variable_at(struct object_file model, const void *address, uintptr_t *begin,
+                          char *name, size_t size);
 
 /* Reports the variables of the loaded object that contains `symbol`, and those of its own
  * libraries (see below), as regions to add and to remove again. */

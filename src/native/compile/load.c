@@ -6,7 +6,7 @@
  * while the code is loaded, which keeps the name unique.
  *
  * Without anonymous files that may be executed, a file in a private directory is loaded and
- * removed at once.
+ * removed at once. A descriptor of it stays open too, so that its symbols can still be read.
  */
 #include "native/compile/load.h"
 
@@ -54,19 +54,20 @@ static void *open_sealed(const struct text *object, enum load_kind kind, int *fd
   return NULL;
 }
 
-static void *open_private(const struct text *object, enum load_kind kind) {
+static void *open_private(const struct text *object, enum load_kind kind, int *fd) {
   void *handle = NULL;
   struct text path;
   text_init(&path, object->budget, object->purpose);
   if (file_make_folder(&path)) {
     size_t folder = path.length;
     text_puts(&path, "/model.so");
-    int fd = path.failed ? -1 : open(path.at, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (fd >= 0) {
-      bool written = file_write(fd, object->at, object->length);
-      if (close(fd) == 0 && written)
+    int out = path.failed ? -1 : open(path.at, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    if (out >= 0) {
+      bool written = file_write(out, object->at, object->length);
+      if (close(out) == 0 && written)
         handle = open_path(path.at, kind);
     }
+    *fd = handle != NULL ? open(path.at, O_RDONLY | O_CLOEXEC) : -1;
     path.at[folder] = '\0';
     file_remove_folder(path.at);
   }
@@ -76,7 +77,7 @@ static void *open_private(const struct text *object, enum load_kind kind) {
 
 void *load_library(const struct text *object, enum load_kind kind, int *fd) {
   void *handle = open_sealed(object, kind, fd);
-  return handle != NULL ? handle : open_private(object, kind);
+  return handle != NULL ? handle : open_private(object, kind, fd);
 }
 
 bool load_object(const struct text *object, const struct unit *unit, struct budget *budget,

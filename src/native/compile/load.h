@@ -21,7 +21,7 @@ struct load_code {
  * is loaded, and must get those that are in use, so it has no object_own_names_flag(). */
 enum load_kind { LOAD_GENERATED, LOAD_USER_CODE, LOAD_PROGRAM };
 
-/* As dlopen(). *fd is -1, or must stay open while the object is loaded. */
+/* As dlopen(). *fd is -1, or the object's file, which must stay open while it is loaded. */
 void *load_library(const struct text *object, enum load_kind, int *fd);
 
 /* Loads the object, looks up the unit's symbol and checks its version. On failure, returns
