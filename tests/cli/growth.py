@@ -10,11 +10,10 @@ import re
 import signal
 import subprocess
 import sys
-from pathlib import Path
 
 from harness import huge, large, main, schema
 from limit_models import WHEEL, each
-from readiness import HANG_SECONDS
+from readiness import HANG_SECONDS, children
 
 
 def instructions(t, *words, status=0):
@@ -129,10 +128,11 @@ def check_a_killed_check_is_in_the_json(t):
     os.mkfifo(t.folder / "waits.pml")
     process = t.start("check", t.file("m.pml", WHEEL), "waits.pml", "--json", "-")
     with open(t.folder / "waits.pml", "w", encoding="utf-8"):
-        children = Path(f"/proc/{process.pid}/task/{process.pid}/children")
-        if not children.exists():
+        try:
+            [child] = children(process.pid)
+        except FileNotFoundError:
             t.skip("this system does not list the children of a process")
-        os.kill(int(children.read_text()), signal.SIGKILL)
+        os.kill(child, signal.SIGKILL)
     answer = json.loads(process.communicate(timeout=HANG_SECONDS)[0])
     assert process.returncode == 3 and answer["not_checked"] == 0
     assert [(m["model"], m["verdict"]) for m in answer["models"]] == [("m.pml", "verified"),

@@ -12,6 +12,7 @@ import sys
 from pathlib import Path
 
 from harness import contradictions, json_complaints
+from readiness import children
 
 # Open MPI 4 and 5 name the first parameter differently, and each ignores that of the other.
 LOOPBACK = ["OMPI_MCA_oob_tcp_if_include=lo", "PRTE_MCA_prte_if_include=lo", "OMPI_MCA_btl_tcp_if_include=lo"]
@@ -65,17 +66,16 @@ def check(t, n, *words, status=0, tcp=False):
 
 def pid_of(process, rank):
     """The process of a rank, among the children of this mpirun."""
-    for child in Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text().split():
+    for child in children(process.pid):
         if f"OMPI_COMM_WORLD_RANK={rank}".encode() in Path(f"/proc/{child}/environ").read_bytes().split(b"\0"):
-            return int(child)
+            return child
     raise ProcessLookupError(f"rank {rank} is not running")
 
 
 def children_of(process, rank):
     """Empty also if the rank has yet to start."""
     try:
-        pid = pid_of(process, rank)
-        return Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
+        return children(pid_of(process, rank))
     except (ProcessLookupError, FileNotFoundError):
         return []
 

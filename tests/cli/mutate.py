@@ -5,10 +5,9 @@ import json
 import re
 import signal
 import sys
-from pathlib import Path
 
 from harness import large, main, on_terminal
-from readiness import HANG_SECONDS, wait_until
+from readiness import HANG_SECONDS, children, wait_until
 
 LOCK = """bool busy; byte inside, served;
 active [2] proctype P() {
@@ -481,7 +480,7 @@ init { end: go -> do :: c_code { now.m++; } :: c_code { now.n++; }; assert(n < 1
 def check_an_interrupt_reports_what_is_known(t):
     process = t.start("mutate", t.file("m.pml", EXPLODES), "--allow-c", "--time", "100000", text=True)
     assert process.stdout.readline().startswith("verified")
-    wait_until(process, Path(f"/proc/{process.pid}/task/{process.pid}/children").read_text)
+    wait_until(process, lambda: children(process.pid))
     process.send_signal(signal.SIGTERM)
     assert "1 undecided" in process.communicate(timeout=HANG_SECONDS)[0] and process.returncode == 3
 

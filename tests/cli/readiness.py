@@ -20,6 +20,10 @@ def wait_until(process, condition):
     return value
 
 
+def children(pid):
+    return [int(child) for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split()]
+
+
 def status_of(pid, field):
     lines = Path(f"/proc/{pid}/status").read_text().splitlines()
     return next(line.split()[1] for line in lines if line.startswith(field + ":"))
@@ -34,8 +38,7 @@ def waits_for(process, number):
     def waits(pid):
         return int(status_of(pid, "SigCgt"), 16) >> (number - 1) & 1 and status_of(pid, "State") == "S"
 
-    children = Path(f"/proc/{process.pid}/task/{process.pid}/children")
-    return waits(process.pid) and all(map(waits, children.read_text().split()))
+    return waits(process.pid) and all(map(waits, children(process.pid)))
 
 
 def ignores(process, number):

@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 
 from harness import CHATTER, ENDLESS, ROUND, main
-from readiness import HANG_SECONDS, wait_until
+from readiness import HANG_SECONDS, children, wait_until
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 from schema import complaints  # noqa: E402
@@ -122,8 +122,8 @@ def start_endless(t, *words):
     t.file("endless.dve", ENDLESS)
     t.file("round.dve", ROUND)
     process = t.start("check", *words, text=True, start_new_session=True)
-    children = Path(f"/proc/{process.pid}/task/{process.pid}/children")
-    return process, int(wait_until(process, children.read_text))
+    [child] = wait_until(process, lambda: children(process.pid))
+    return process, child
 
 
 def check_signals_reach_the_search(t):
