@@ -39,6 +39,7 @@ struct diag {
   /* NULL if there is none or it was dropped; its notes and hints are then dropped too */
   struct message *last;
   uint32_t n[4]; /* added, by severity */
+  uint32_t n_repeated_errors;
 };
 
 struct diag *diag_open(struct arena *arena) {
@@ -104,6 +105,27 @@ static void hint_at_lookalike(struct diag *diag, struct span span) {
     diag_hint(diag, "%s", sentence);
 }
 
+/* True if the texts are equal but for their numbers. */
+static bool is_alike(const char *a, const char *b) {
+  static const char number[] = "-0123456789";
+  for (;; a++, b++) {
+    a += strspn(a, number);
+    b += strspn(b, number);
+    if (*a != *b || *a == '\0')
+      return *a == *b;
+  }
+}
+
+/* Text that is read several times, as in an inline or under a binder, gets one message. */
+static bool is_repeated(const struct diag *diag, const struct message *new) {
+  for (const struct message *m = diag->first; m != NULL; m = m->next)
+    if (m->severity == new->severity && m->span.source == new->span.source &&
+        m->span.begin == new->span.begin && m->span.end == new->span.end &&
+        is_alike(m->text, new->text))
+      return new->span.source != NULL && new->span.end > 0 && new->severity != DIAG_NOTE;
+  return false;
+}
+
 void diag_add(struct diag *diag, enum diag_severity severity, struct span span,
               const char *format, ...) {
   diag->n[severity]++;
@@ -121,6 +143,12 @@ void diag_add(struct diag *diag, enum diag_severity severity, struct span span,
   va_start(arguments, format);
   message->text = format_text(diag->arena, format, arguments);
   va_end(arguments);
+  if (is_repeated(diag, message)) {
+    diag->n[severity]--;
+    diag->n_repeated_errors += severity == DIAG_ERROR;
+    diag->last = NULL;
+    return;
+  }
   *diag->end = message;
   diag->end = &message->next;
   diag->last = message;
@@ -155,7 +183,7 @@ void diag_relocate(struct diag *diag, const struct source *part, struct span who
 }
 
 uint32_t diag_errors(const struct diag *diag) {
-  return diag->n[DIAG_ERROR];
+  return diag->n[DIAG_ERROR] + diag->n_repeated_errors;
 }
 
 struct style { /* terminal sequences, or empty strings */

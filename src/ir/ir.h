@@ -24,10 +24,12 @@
 #ifndef CAIRN_IR_IR_H
 #define CAIRN_IR_IR_H
 
+#include "ir/forms.h"
 #include "ir/legacy.h"
 #include "ir/operators.h"
 #include "ir/process.h"
 #include "ir/properties.h"
+#include "ir/starts.h"
 #include "ir/types.h"
 #include "ts/claim.h"
 #include "ts/facts.h"
@@ -103,6 +105,8 @@ struct ir_model {
   struct ir_monitor *monitor;   /* with instances only; NULL: none */
   const struct ts_weak *weak;   /* with instances only; NULL: none. See weak/weak.h */
   struct ir_exclusives exclusives;
+  struct ir_starts starts;
+  struct ir_forms forms;
   struct ir_patch *patches;     /* what slicing has overwritten, latest first */
   struct ir_embedded *embedded; /* NULL: no embedded C */
   struct ir_claims claims;

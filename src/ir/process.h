@@ -106,6 +106,8 @@ struct ir_edge {
   const struct ir_expr
       *selected;              /* for reports: the variable of a ts_mover.is_select, or NULL */
   const char *shown;          /* the statement's text if that is not the span's, or NULL */
+  const char *written;        /* `shown` for all copies of an unrolled statement, or NULL */
+  const struct ir_expr *instances; /* for reports: false in those that lack it; or NULL */
   const char *key;            /* as in struct ts_mover */
   const struct ts_call *call; /* as in struct ts_mover */
   const char *sync_text;      /* the source text of `sync`, or NULL */

@@ -58,6 +58,7 @@ struct ir_channel {
   uint32_t n_fields;
   const struct ir_type *const *field; /* a NULL entry is untyped: values pass unchanged */
   bool typed;
+  bool is_unordered; /* a multiset, whose messages are kept in ascending order */
   uint32_t index; /* its index in model->channel */
   /* In Promela, channels are values, numbered from 1: first the global ones in the order of
    * model->channel, then those of the live processes by process number. Each instance of
@@ -183,6 +184,7 @@ struct ir_expr {
   bool is_restored : 1; /* `a ^ b` that stands for the constant variable a (opt/slice.c) */
   bool is_load : 1;     /* a COND that stands for the variable or element c (weak/weak.h) */
   bool is_capacity : 1; /* a CHECKED that fails when a store buffer is full */
+  bool is_form : 1;     /* it stands for a quantifier or definition (forms.h) */
   union {
     int32_t value;
     uint32_t location;
@@ -246,6 +248,11 @@ bool ir_same_sum(const struct ir_expr *, const struct ir_expr *);
  * takes the first message that does. The other fields are assigned in order, truncated to the
  * targets' types, except that DROP discards its field. With `keep`, the message stays.
  *
+ * On an unordered channel, every send is sorted by the truncated values, and a POLL is random.
+ * A receive there has one edge for each `position`, and takes the message at that if it matches
+ * and differs from the one before. These edges are adjacent. On any other channel, only the
+ * edge with position 0 can be executable.
+ *
  * An invalid channel number is a model error. So is executing an operation with the wrong
  * number of values, whereas a test of executability (guard, POLL) ignores excess values.
  */
@@ -253,9 +260,15 @@ struct ir_operation {
   struct span span;
   struct ir_expr *channel;
   bool is_send, sorted, random, keep;
+  uint32_t position;
   uint32_t n_values;
   struct ir_expr *const *value;
 };
+
+/* True if the operation may act anywhere in the buffer, and not only at its proper end. */
+static inline bool ir_acts_anywhere(const struct ir_operation *o, const struct ir_channel *c) {
+  return c->is_unordered || (o->is_send ? o->sorted : o->random);
+}
 
 /* ---- static facts about expressions ---- */
 

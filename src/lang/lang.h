@@ -49,6 +49,7 @@ struct language_options {
   const char *const *condition; /* conditions of the command line, parsed later */
   uint32_t n_conditions;
   bool as_spin;            /* follow Spin where it departs from its language reference */
+  bool is_plain;           /* refuse what Spin's language lacks */
   bool reads_input;        /* a simulation: `chan STDIN` gets a buffer for the input */
   bool keeps_text;         /* the model keeps its text after preprocessing */
   bool allow_c;            /* C code in the model may run */

@@ -54,6 +54,7 @@ struct ts_call {
   const char *text; /* "take(wanted)" */
   struct ts_position position;
   const struct ts_call *outer; /* the call whose body contains this one, or NULL */
+  const struct ts_call *first; /* of the copies that a binder makes of it; else itself */
   uint32_t n_parameters;
   const char **parameter, **argument;
 };

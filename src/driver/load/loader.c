@@ -329,6 +329,7 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->how.end_needs_empty = v[OPTION_END_QUEUES].number == OPTIONS_EMPTY;
   l->how.allow_c = v[OPTION_ALLOW_C].given || o->is_for_spin;
   l->how.as_spin = v[OPTION_SPIN].given;
+  l->how.is_plain = o->is_for_spin;
   l->how.compiler = compiler_of(o);
   l->how.no_remarks = (v[OPTION_WARN].number & OPTIONS_WARN_NO_SPIN) != 0;
   l->how.no_suspects = (v[OPTION_WARN].number & OPTIONS_WARN_NO_SUSPECT) != 0;

@@ -12,7 +12,7 @@
 #include <string.h>
 
 static const struct promela_grammar grammar = {promela_parse_primary, promela_parse_receive,
-                                               promela_parse_block};
+                                               promela_parse_block, promela_parse_sequence};
 
 /* ---- macros of --vary ---- */
 
@@ -89,7 +89,7 @@ static struct promela_parser *new_parser(struct arena *arena, struct diag *diag,
   return p;
 }
 
-/* Enters the globals, mtype constants, proctypes and labels of an existing model into the
+/* Enters the globals, lets, mtype constants, proctypes and labels of an existing model into the
  * symbol table of a new parser. */
 static void declare_all(struct promela_parser *p, const struct promela_model *model) {
   for (uint32_t i = 0; i < model->globals.n; i++) {
@@ -97,6 +97,8 @@ static void declare_all(struct promela_parser *p, const struct promela_model *mo
     promela_bind(p, promela_intern_text(p, variable->name), variable,
                  (struct promela_position){.span = variable->span});
   }
+  for (uint32_t i = 0; i < model->lets.n; i++)
+    promela_intern_text(p, model->lets.at[i]->name)->let = model->lets.at[i];
   for (uint32_t i = 0; i < model->mtypes.n; i++)
     for (uint32_t k = 0; k < model->mtypes.at[i]->symbols.n; k++) {
       struct promela_symbol *symbol = model->mtypes.at[i]->symbols.at[k];
@@ -251,6 +253,7 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
   model->tree = arena_open_nested(arena);
   model->source = source;
   model->as_spin = options->as_spin;
+  model->is_plain = options->is_plain;
   model->unrevised = options->legacy.unrevised;
   model->no_remarks = options->no_remarks;
   model->no_suspects = options->no_suspects;

@@ -90,9 +90,6 @@ static void end_atomic(struct flow_sequence *s) {
  * the user gets a remark, or Spin's behaviour with --spin (`as_spin`).
  */
 
-/* The largest number of values that one step chooses among. */
-#define SELECT_MAX 33
-
 /* Whether a SELECT is written so that Spin makes it one step, given few enough values. (Spin
  * rejects an array element or field as its target.) */
 static bool is_plain_select(const struct promela_stmt *stmt) {
@@ -104,13 +101,9 @@ static bool is_plain_select(const struct promela_stmt *stmt) {
 /* The number of values that a SELECT chooses among in one step, or 0 if it needs a loop.
  * Reports a remark where Spin differs. */
 static uint32_t select_values(struct flow *f, const struct promela_stmt *stmt) {
-  if (stmt->a->kind != PROMELA_CONST || stmt->b->kind != PROMELA_CONST)
-    return 0;
-  const int64_t n = (int64_t)stmt->b->value - stmt->a->value + 1;
-  if (n < 1 || n > SELECT_MAX)
-    return 0;
-  if (is_plain_select(stmt))
-    return (uint32_t)n;
+  const uint32_t n = promela_select_size(stmt);
+  if (n == 0 || is_plain_select(stmt))
+    return n;
   if (f->model->as_spin)
     return 0;
   promela_remark(
@@ -118,7 +111,7 @@ static uint32_t select_values(struct flow *f, const struct promela_stmt *stmt) {
       "this select is one step; Spin makes a loop of it, since it is not written with "
       "plain numbers and a name without '_', or is in an inline",
       "--spin does the same as Spin");
-  return (uint32_t)n;
+  return n;
 }
 
 /* ---- nodes ---- */
@@ -518,9 +511,10 @@ static struct flow_node *build_parts(struct flow *f, struct flow_sequence *s,
   case PROMELA_IF:
   case PROMELA_DO:
     return build_choice(f, stmt);
+  case PROMELA_BLOCK:
+    return stmt->body->n == 0 && stmt->labels.n == 0 ? NULL : build_group(f, stmt);
   case PROMELA_ATOMIC:
   case PROMELA_D_STEP:
-  case PROMELA_BLOCK:
     return build_group(f, stmt);
   case PROMELA_UNLESS:
     return build_unless(f, stmt);

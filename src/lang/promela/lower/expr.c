@@ -120,9 +120,11 @@ void lower_elements(struct promela_lower *l, const struct lower_storage *storage
 
 static void add_index(struct promela_lower *l, struct lower_path *path,
                       const struct promela_expr *e) {
-  if (e->variable->is_array)
-    lower_path_add(l, path, e->a != NULL ? lower_expr(l, e->a) : lower_constant(l, 0, e->span),
-                   e->variable->length);
+  for (uint32_t i = 0; i < e->variable->n_dimensions; i++) {
+    const struct promela_expr *index = i == 0 || e->a == NULL ? e->a : e->arguments.at[i - 1];
+    lower_path_add(l, path, index != NULL ? lower_expr(l, index) : lower_constant(l, 0, e->span),
+                   e->variable->extent[i]);
+  }
 }
 
 /* Resolves an access such as a[i].f[j] to the storage of its last name and the list of its
@@ -202,8 +204,7 @@ static struct ir_expr *binary(struct promela_lower *l, const struct promela_expr
 }
 
 struct ir_expr *lower_conditional(struct promela_lower *l, const struct promela_expr *e,
-                                  struct ir_expr *(*part)(struct promela_lower *,
-                                                          const struct promela_expr *)) {
+                                  lower_function *part) {
   struct ir_expr *a = part(l, e->a);
   struct ir_expr *b = part(l, e->b), *c = part(l, e->c);
   if (a->kind == IR_CONST)
@@ -554,11 +555,20 @@ static struct ir_expr *revise(struct promela_lower *l, const struct promela_expr
   return x;
 }
 
+static struct ir_expr *lower_plain(struct promela_lower *l, const struct promela_expr *e) {
+  return revise(l, e, lower_kind(l, e));
+}
+
 /* Inside an inline (l->call), an expression that was written outside this call is one of its
  * arguments. It is marked so that reports rebuild the text around it, since the source would
- * show the parameter's name. */
+ * show the parameter's name. So is the value of a bound name, and a constant made of it. */
 struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e) {
-  struct ir_expr *lowered = revise(l, e, lower_kind(l, e));
+  const bool was_unrolled = l->is_unrolled;
+  l->is_unrolled = e->is_unrolled;
+  struct ir_expr *lowered = lower_form(l, e, e->form, lower_plain);
+  l->is_unrolled = was_unrolled;
+  lowered->is_argument |= e->is_bound || (e->is_unrolled && !lowered->is_form &&
+                                          lowered->kind == IR_CONST && e->kind != PROMELA_CONST);
   lowered->is_in_macro |= e->is_in_macro;
   for (const struct promela_expr *part = e; part->kind == PROMELA_FIELD; part = part->b)
     lowered->is_in_macro |= part->b->is_in_macro;

@@ -37,10 +37,12 @@ static bool is_harmless(const struct ir_expr *e) {
 }
 
 /* Whether the right operand determines the value and the left can be dropped. Models contain
- * tests like a[4] == 0 && N == 5, where `a` has N elements. */
-static bool right_decides(enum ir_expr_kind kind, const struct ir_expr *a,
-                          const struct ir_expr *b, int32_t *value) {
-  return b->kind == IR_CONST && ir_decides(kind, false, b->value, value) && is_harmless(a);
+ * tests like a[4] == 0 && N == 5, where `a` has N elements. Under a binder, such an index is a
+ * mistake in its range. */
+static bool right_decides(const struct promela_lower *l, enum ir_expr_kind kind,
+                          const struct ir_expr *a, const struct ir_expr *b, int32_t *value) {
+  return b->kind == IR_CONST && ir_decides(kind, false, b->value, value) && is_harmless(a) &&
+         !(l->is_unrolled && ir_may_fail(a));
 }
 
 struct ir_expr *lower_binary(struct promela_lower *l, enum ir_expr_kind kind, struct ir_expr *a,
@@ -50,7 +52,7 @@ struct ir_expr *lower_binary(struct promela_lower *l, enum ir_expr_kind kind, st
     span.end = b->span.end;
   int32_t value;
   if ((a->kind == IR_CONST && ir_decides(kind, true, a->value, &value)) ||
-      right_decides(kind, a, b, &value))
+      right_decides(l, kind, a, b, &value))
     return lower_constant(l, value, span);
   if (a->kind == IR_CONST && b->kind == IR_CONST && ir_fold(kind, a->value, b->value, &value))
     return lower_constant(l, value, span);
@@ -58,6 +60,10 @@ struct ir_expr *lower_binary(struct promela_lower *l, enum ir_expr_kind kind, st
   e->a = a;
   e->b = b;
   return e;
+}
+
+struct ir_expr *lower_both(struct promela_lower *l, struct ir_expr *a, struct ir_expr *b) {
+  return a == NULL ? b : b == NULL ? a : lower_binary(l, IR_AND, a, b);
 }
 
 void lower_use(struct promela_lower *l, struct ir_expr *channel, unsigned use) {

@@ -15,7 +15,7 @@ struct promela_lower *lower_of(struct ir_model *model) {
 
 /* Whether it is a process of the system, rather than a never claim or trace. */
 static bool is_system(const struct promela_proctype *p) {
-  return p->kind == PROMELA_PROCTYPE || p->kind == PROMELA_INIT;
+  return p->kind < PROMELA_NEVER;
 }
 
 /* ---- processes ---- */
@@ -185,6 +185,29 @@ static void init_model(struct promela_lower *l, const struct language_options *o
     ir->embedded = ARENA_NEW(l->arena, struct ir_embedded);
 }
 
+/* Lowers `initially` to the setup of ir/starts.h. */
+static void lower_initially(struct promela_lower *l, const struct language_options *options) {
+  struct promela_model *own = ARENA_NEW(l->arena, struct promela_model);
+  if (l->model->uses_c_code) {
+    diag_error(l->diag, l->model->initially->span,
+               "a model with embedded C cannot have 'initially'");
+    diag_hint(l->diag, "choose the values in the first step of a process instead");
+    return;
+  }
+  *own = (struct promela_model){.arena = l->arena,
+                                .tree = l->model->tree,
+                                .source = l->model->source,
+                                .as_spin = l->model->as_spin,
+                                .no_remarks = true,
+                                .mtypes = l->model->mtypes,
+                                .globals = l->model->globals,
+                                .proctypes = {&l->model->initially, 1, 1},
+                                .has_long_channel = l->model->has_long_channel};
+  const struct language_options plain = {.sends_may_lose = options->sends_may_lose,
+                                         .ignores_assertions = options->ignores_assertions};
+  l->ir.starts.setup = lower_model(l->diag, own, &plain);
+}
+
 struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
                              const struct language_options *options) {
   uint32_t errors = diag_errors(diag);
@@ -192,10 +215,6 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->arena = model->arena;
   l->diag = diag;
   l->model = model;
-  l->assigned = ARENA_ARRAY(l->arena, model->globals.n, bool);
-  l->used_by_claim = ARENA_ARRAY(l->arena, model->globals.n, bool);
-  l->is_in_c = ARENA_ARRAY(l->arena, model->globals.n, bool);
-  l->used = ARENA_ARRAY(l->arena, model->globals.n, bool);
   l->allows_c = options->allow_c;
   l->ir.legacy.unrevised = options->legacy.unrevised;
   l->ir.legacy.keeps_formula_numbers = options->legacy.keeps_formula_numbers;
@@ -222,10 +241,13 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->ir.n_channels = l->channels.n;
   lower_trace(l, options);
   lower_claims(l, options);
+  if (model->initially != NULL)
+    lower_initially(l, options);
   if (diag_errors(diag) > errors)
     return NULL;
   lower_check_c_order(l);
-  lower_hidden(l);
+  if (!lower_is_setup(l))
+    lower_hidden(l);
   lower_note_preemption(l);
   lower_resolve_c(l);
   l->ir.revised |= model->revised;

@@ -80,11 +80,20 @@ struct promela_lower {
   const struct ir_process *created; /* the process whose initialisers are lowered, or NULL */
   bool in_effect;                   /* lowering a statement other than a condition */
   bool initialising;                /* globals evaluate to their initial values */
+  bool in_initially;                /* that sequence is being scanned */
+  bool is_unrolled;                 /* the expression being lowered is from a binder or `let` */
+  struct ir_form *quantifier;       /* the one whose copies are being lowered, or NULL */
+  uint32_t position;                /* for the receive being lowered; see ir_operation */
   bool has_failed;
   bool lists_conditions;           /* see language_options */
   bool has_claim;                  /* some search may run a claim */
   struct ir_variable *claim_count; /* see lower_claim_count(); NULL: not needed so far */
 };
+
+/* True while `initially` is lowered, as a model of its own. */
+static inline bool lower_is_setup(const struct promela_lower *l) {
+  return l->model->proctypes.n == 1 && l->model->proctypes.at[0]->kind == PROMELA_INITIALLY;
+}
 
 /* As promela_record_revision() (parse/remark.h), but records the revision in the IR. */
 static inline bool lower_record_revision(struct promela_lower *l, enum ir_revision revision,
@@ -136,11 +145,27 @@ struct ir_expr *lower_new(struct promela_lower *, enum ir_expr_kind, struct span
 struct ir_expr *lower_unary(struct promela_lower *, enum ir_expr_kind, struct ir_expr *);
 struct ir_expr *lower_binary(struct promela_lower *, enum ir_expr_kind, struct ir_expr *a,
                              struct ir_expr *b);
+/* The conjunction of two guards, either of which may be NULL for true. */
+struct ir_expr *lower_both(struct promela_lower *, struct ir_expr *a, struct ir_expr *b);
 /* The disjunction of n > 0 conditions, in their order. Its height is logarithmic. */
 struct ir_expr *lower_any(struct promela_lower *, struct ir_expr *const *, uint32_t n);
 
 /* Records a use of a channel (a set of enum ir_use), for checking xr and xs. */
 void lower_use(struct promela_lower *, struct ir_expr *channel, unsigned use);
+
+/* ---- forms.c ---- */
+
+typedef struct ir_expr *lower_function(struct promela_lower *, const struct promela_expr *);
+/* Lowers an expression with `lower`, and records its forms from the given one inwards. */
+struct ir_expr *lower_form(struct promela_lower *, const struct promela_expr *,
+                           const struct promela_form *, lower_function *lower);
+
+/* ---- initially.c ---- */
+
+/* These report a part of `initially` that it cannot have. */
+void lower_check_initially_expr(struct promela_lower *, const struct promela_expr *);
+void lower_check_initially_target(struct promela_lower *, const struct promela_expr *);
+void lower_check_initially_stmt(struct promela_lower *, const struct promela_stmt *);
 
 /* ---- expr.c ---- */
 
@@ -151,8 +176,7 @@ struct lower_storage *lower_storage_of(struct promela_lower *, const struct prom
 struct ir_expr *lower_expr(struct promela_lower *, const struct promela_expr *);
 /* Lowers (a -> b : c), using `part` for the operands. */
 struct ir_expr *lower_conditional(struct promela_lower *, const struct promela_expr *,
-                                  struct ir_expr *(*part)(struct promela_lower *,
-                                                          const struct promela_expr *));
+                                  lower_function *part);
 /* Lowers a variable or field as an lvalue: an IR_VARIABLE or IR_ELEMENT. */
 struct ir_expr *lower_target(struct promela_lower *, const struct promela_expr *);
 /* Appends the lowered arguments, with each struct flattened into its scalars. */
@@ -195,6 +219,9 @@ void lower_exclusive(struct promela_lower *, const struct lower_frame *);
 /* ---- message.c ---- */
 
 struct ir_operation *lower_send(struct promela_lower *, const struct promela_stmt *);
+/* The most messages of an unordered channel that the expression may denote; 0 if there is none.
+ */
+uint32_t lower_unordered_size(const struct promela_lower *, const struct promela_expr *channel);
 /* An expression for whether the edge is executable; NULL if it always is. */
 struct ir_expr *lower_executable(struct promela_lower *, const struct ir_edge *edge);
 /* The condition that the edge is a rendezvous send, which fails in a d_step; NULL if it never

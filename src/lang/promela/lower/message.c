@@ -15,6 +15,17 @@ struct ir_operation *lower_send(struct promela_lower *l, const struct promela_st
   return o;
 }
 
+uint32_t lower_unordered_size(const struct promela_lower *l, const struct promela_expr *channel) {
+  const struct promela_variable *v = channel->variable;
+  uint32_t most = 0;
+  if (v != NULL && v->channel != NULL && !v->is_assigned && !l->model->uses_c_code)
+    return v->channel->is_unordered ? v->channel->capacity : 0;
+  for (uint32_t i = 0; i < l->channels.n; i++)
+    if (l->channels.at[i]->is_unordered)
+      most = MAX_OF(most, l->channels.at[i]->capacity);
+  return most;
+}
+
 /* The length (IR_LENGTH) or free capacity (IR_FREE_SPACE) of a channel. */
 static struct ir_expr *channel_query(struct promela_lower *l, enum ir_expr_kind kind,
                                      struct ir_expr *channel) {
@@ -61,5 +72,5 @@ struct ir_expr *lower_executable(struct promela_lower *l, const struct ir_edge *
     can = lower_new(l, IR_POLL, edge->span);
     can->operation = edge->operation;
   }
-  return edge->guard == NULL ? can : lower_binary(l, IR_AND, edge->guard, can);
+  return lower_both(l, edge->guard, can);
 }

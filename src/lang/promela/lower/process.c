@@ -138,7 +138,9 @@ static void push_handshakes(struct process_builder *m, uint32_t from,
                      "executable; Spin takes the first",
                      NULL);
     struct ir_edge *pushed = push_step(m, from, guards->at[i].origin);
-    pushed->guard = is->kind == IR_CONST ? NULL : is;
+    const struct promela_expr *where = guards->at[i].origin->stmt->where;
+    pushed->guard = lower_both(m->l, where == NULL ? NULL : lower_expr(m->l, where),
+                               is->kind == IR_CONST ? NULL : is);
     pushed->escape = escape;
   }
 }
@@ -166,7 +168,8 @@ static void forbid_rendezvous(struct promela_lower *l, struct ir_edge *edge) {
       .span = edge->span, .channel = edge->operation->channel, .keep = true};
   struct ir_expr *poll = lower_new(l, IR_POLL, edge->span);
   poll->operation = o;
-  edge->guard = lower_binary(l, IR_OR, lower_unary(l, IR_NOT, is), poll);
+  edge->guard =
+      lower_both(l, edge->guard, lower_binary(l, IR_OR, lower_unary(l, IR_NOT, is), poll));
 }
 
 /* Adds the edge of a d_step that has a single first step. If that is the else of an inner
@@ -241,18 +244,45 @@ static void refuse_second_else(struct process_builder *m, const struct flow_node
   }
 }
 
+/* The number of edges for a step: one for each position from which it may receive a message of
+ * an unordered channel. Within a d_step, only the first of them would ever be taken. */
+static uint32_t count_positions(struct promela_lower *l, const struct flow_node *origin,
+                                bool is_inside) {
+  struct flow_node *inside = NULL;
+  const struct flow_edges *guards =
+      origin->kind == FLOW_DSTEP ? flow_guards(origin, &inside) : NULL;
+  const struct flow_node *step = guards != NULL && inside == NULL ? guards->at[0].origin : origin;
+  if (step->kind != FLOW_STEP || step->stmt->kind != PROMELA_RECEIVE)
+    return 1;
+  const uint32_t n = lower_unordered_size(l, step->stmt->a);
+  const bool is_certain = step->stmt->a->variable->channel != NULL;
+  if (n > 0 && step->stmt->loop != NULL) {
+    diag_error(l->diag, step->stmt->span, "'for' cannot run over an unordered channel");
+    diag_hint(l->diag, "its messages have no order; test for one with a poll, c?[…]");
+  } else if (n > 0 && is_inside) {
+    diag_error(l->diag, step->stmt->span,
+               "a receive from %s can open a d_step, but not stand within one",
+               is_certain ? "an unordered channel" : "a channel that may be unordered");
+    diag_hint(l->diag, "it chooses among the messages: write atomic instead of d_step");
+  }
+  return MAX_OF(n, 1);
+}
+
 static void push_edges(struct process_builder *m, uint32_t from, const struct flow_node *node) {
   if (node->dstep == NULL)
     refuse_second_else(m, node);
   for (uint32_t i = 0; i < node->edges.n; i++) {
     const struct flow_edge *e = &node->edges.at[i];
     assert(node->dstep == NULL || (e->origin->dstep == node->dstep && e->escape == 0));
-    if (node->dstep != NULL)
-      push_inside(m, from, e->origin);
-    else if (e->origin->kind == FLOW_DSTEP)
-      push_dstep(m, from, e->origin, e->escape);
-    else
-      push_step(m, from, e->origin)->escape = e->escape;
+    const uint32_t n = count_positions(m->l, e->origin, node->dstep != NULL);
+    for (m->l->position = 0; m->l->position < n; m->l->position++)
+      if (node->dstep != NULL)
+        push_inside(m, from, e->origin);
+      else if (e->origin->kind == FLOW_DSTEP)
+        push_dstep(m, from, e->origin, e->escape);
+      else
+        push_step(m, from, e->origin)->escape = e->escape;
+    m->l->position = 0;
   }
 }
 

@@ -7,6 +7,7 @@
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
+#include "lang/promela/parse/parser.h"
 #include "lang/promela/promela.h"
 
 #include <string.h>
@@ -43,6 +44,10 @@ static void scan_command_line(struct promela_lower *l, const char *text) {
     lower_note_c_names(l, strstr(text, "c_expr"));
   if (expanded != NULL)
     scan_text(l, expanded->text);
+  for (uint32_t i = 0; i < l->model->lets.n; i++) {
+    const struct promela_tokens *body = &l->model->lets.at[i]->body;
+    scan_text(l, promela_join(l->model->tree, body->at, body->n, false));
+  }
 }
 
 static void scan_exprs(struct promela_lower *l, const struct promela_exprs *list) {
@@ -53,6 +58,8 @@ static void scan_exprs(struct promela_lower *l, const struct promela_exprs *list
 static void scan_expr(struct promela_lower *l, const struct promela_expr *e) {
   if (e == NULL)
     return;
+  if (l->in_initially)
+    lower_check_initially_expr(l, e);
   if (e->kind == PROMELA_REMOTE_LABEL && e->label != NULL)
     mark_remote_label(l, e->proctype, e->label->name, (uint32_t)strlen(e->label->name));
   if (e->kind == PROMELA_VARIABLE && e->variable != NULL && e->variable->owner == NULL)
@@ -67,18 +74,34 @@ static void scan_expr(struct promela_lower *l, const struct promela_expr *e) {
   scan_exprs(l, &e->arguments);
 }
 
-/* Marks a global as assigned if e is that variable or a part of it. */
+static void mark_assigned(struct promela_variable *v) {
+  if (v->is_assigned)
+    return;
+  v->is_assigned = true;
+  for (uint32_t i = 0; v->type.structure != NULL && i < v->type.structure->fields.n; i++)
+    mark_assigned(v->type.structure->fields.at[i]);
+}
+
+/* Marks the variable or field `e` as assigned, and the global of which it is a part. */
 static void scan_target(struct promela_lower *l, const struct promela_expr *e) {
-  while (e != NULL && e->kind == PROMELA_FIELD)
+  if (e == NULL || e->variable == NULL)
+    return;
+  if (l->in_initially)
+    lower_check_initially_target(l, e);
+  mark_assigned(e->variable);
+  while (e->kind == PROMELA_FIELD)
     e = e->b;
-  if (e != NULL && e->kind == PROMELA_VARIABLE && e->variable->owner == NULL)
+  if (e->variable->owner == NULL)
     l->assigned[e->variable->index] = true;
 }
 
 static void scan_sequence(struct promela_lower *l, const struct promela_sequence *s);
 
 static void scan_stmt(struct promela_lower *l, const struct promela_stmt *s) {
+  if (l->in_initially)
+    lower_check_initially_stmt(l, s);
   scan_target(l, s->target);
+  scan_expr(l, s->where);
   for (uint32_t i = 0; s->kind == PROMELA_RECEIVE && i < s->arguments.n; i++)
     scan_target(l, s->arguments.at[i]);
   scan_expr(l, s->target);
@@ -103,7 +126,15 @@ static void scan_sequence(struct promela_lower *l, const struct promela_sequence
 }
 
 void lower_scan(struct promela_lower *l, const struct language_options *options) {
+  l->assigned = ARENA_ARRAY(l->arena, l->model->globals.n, bool);
+  l->used_by_claim = ARENA_ARRAY(l->arena, l->model->globals.n, bool);
+  l->is_in_c = ARENA_ARRAY(l->arena, l->model->globals.n, bool);
+  l->used = ARENA_ARRAY(l->arena, l->model->globals.n, bool);
   lower_note_c_globals(l);
+  l->in_initially = l->model->initially != NULL;
+  if (l->in_initially)
+    scan_sequence(l, &l->model->initially->body);
+  l->in_initially = false;
   for (uint32_t i = 0; i < options->n_conditions; i++)
     scan_command_line(l, options->condition[i]);
   for (uint32_t i = 0; i < options->n_formulas; i++)
@@ -113,6 +144,8 @@ void lower_scan(struct promela_lower *l, const struct language_options *options)
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
     const struct promela_proctype *p = l->model->proctypes.at[i];
     l->in_claim = l->frame[i].process == NULL;
+    for (uint32_t k = 0; k < p->n_parameters; k++)
+      mark_assigned(p->variables.at[k]);
     scan_sequence(l, &p->body);
     scan_expr(l, p->provided);
   }

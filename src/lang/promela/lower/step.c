@@ -209,8 +209,10 @@ static void guard_peek(struct promela_lower *l, struct ir_edge *edge) {
 
 static void receive(struct promela_lower *l, const struct promela_stmt *stmt,
                     struct ir_edge *edge) {
-  edge->operation =
+  struct ir_operation *o =
       lower_receive(l, stmt->span, stmt->a, &stmt->arguments, stmt->random, stmt->peek);
+  o->position = l->position;
+  edge->operation = o;
   lower_use(l, edge->operation->channel, IR_RECEIVES);
   guard_peek(l, edge);
 }
@@ -312,11 +314,23 @@ static void describe(struct promela_lower *l, const struct flow_node *node,
   edge->key = l->last_key;
 }
 
+/* The copies of a statement differ in their texts and keys by the values of its binders. */
+static void add_values(struct promela_lower *l, const struct promela_stmt *stmt,
+                       struct ir_edge *edge) {
+  edge->written =
+      edge->shown != NULL ? edge->shown : source_squeeze(l->arena, edge->span, IR_TEXT_WIDTH);
+  edge->shown = arena_printf(l->arena, "%s (with %s)", edge->written, stmt->values);
+  if (edge->key != NULL)
+    edge->key = arena_printf(l->arena, "%s (with %s)", edge->key, stmt->values);
+}
+
 /* Only a FLOW_STEP has a statement to execute, and FLOW_END terminates the process. */
 void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir_edge *edge) {
   assert(!flow_is_choice(node) && node->kind != FLOW_UNLESS); /* these have no step */
   struct lower_effects list = {NULL, 0, 0};
   describe(l, node, edge);
+  if (node->stmt->values != NULL && edge->role != TS_IMPLICIT)
+    add_values(l, node->stmt, edge);
   if (node->kind == FLOW_END)
     edge->flags |= IR_ENDS;
   l->call = node->stmt->call;
@@ -324,6 +338,10 @@ void lower_step(struct promela_lower *l, const struct flow_node *node, struct ir
   if (node->kind == FLOW_STEP)
     lower_statement(l, node->stmt, edge, &list);
   l->in_effect = false;
+  if (node->kind == FLOW_STEP && node->stmt->where != NULL)
+    edge->guard = lower_both(l, lower_expr(l, node->stmt->where), edge->guard);
+  if (node->kind == FLOW_STEP && node->stmt->instances != NULL)
+    edge->instances = lower_expr(l, node->stmt->instances);
   l->call = NULL;
   edge->effect = list.at;
   edge->n_effects = list.n;

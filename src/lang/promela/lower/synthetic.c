@@ -13,6 +13,7 @@ static struct promela_stmt *new_stmt(struct arena *arena, enum promela_stmt_kind
     s->whole = like->whole;
     s->display.shown = like->display.shown;
     s->code = like->code;
+    s->values = like->values;
   }
   return s;
 }
@@ -138,6 +139,7 @@ static struct promela_stmt *message(struct arena *arena, enum promela_stmt_kind 
                                     const struct promela_stmt *stmt) {
   struct promela_stmt *s = new_stmt(arena, kind, stmt);
   s->a = stmt->a;
+  s->loop = (struct promela_stmt *)(uintptr_t)stmt;
   *ARENA_PUSH(arena, &s->arguments) = stmt->target;
   return s;
 }

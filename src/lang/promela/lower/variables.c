@@ -74,16 +74,29 @@ static void add_scalars(struct promela_lower *l, const struct promela_type *type
 
 /* ---- channels ---- */
 
+/* The indices of an element in the first n dimensions of v. The first also counts enclosing
+ * arrays. */
+static const char *indices_text(struct promela_lower *l, const struct promela_variable *v,
+                                uint32_t n, uint32_t element) {
+  if (n <= 1)
+    return arena_printf(l->arena, "[%u]", element);
+  const uint32_t extent = v->extent[n - 1];
+  return arena_printf(l->arena, "%s[%u]", indices_text(l, v, n - 1, element / extent),
+                      element % extent);
+}
+
 static struct ir_channel *new_channel(struct promela_lower *l, const struct promela_variable *v,
                                       const struct ir_variable *storage, uint32_t element) {
   const struct promela_channel *given = v->channel;
   struct ir_channel *c = ARENA_NEW(l->arena, struct ir_channel);
-  c->name = storage->is_array ? arena_printf(l->arena, "%s[%u]", storage->name, element)
+  c->name = storage->is_array ? arena_printf(l->arena, "%s%s", storage->name,
+                                             indices_text(l, v, v->n_dimensions, element))
                               : storage->name;
   c->scope = storage->scope;
   c->span = v->span;
   c->capacity = given->capacity;
   c->typed = true;
+  c->is_unordered = given->is_unordered;
   const struct ir_type **field =
       ARENA_ARRAY(l->arena, given->n_scalars, const struct ir_type *);
   for (uint32_t i = 0; i < given->fields.n; i++)
@@ -215,12 +228,14 @@ static struct nest nest_outside(struct promela_lower *l, const char *declared, u
 
 static struct nest nest_array(struct promela_lower *l, const struct promela_variable *v,
                               struct nest nest) {
-  uint32_t *extent = ARENA_ARRAY(l->arena, nest.n_extents + 1, uint32_t);
+  uint32_t *extent = ARENA_ARRAY(l->arena, nest.n_extents + v->n_dimensions, uint32_t);
   for (uint32_t i = 0; i < nest.n_extents; i++)
     extent[i] = nest.extent[i];
-  extent[nest.n_extents++] = v->length;
+  for (uint32_t i = 0; i < v->n_dimensions; i++) {
+    extent[nest.n_extents++] = v->extent[i];
+    nest.element = arena_printf(l->arena, "%s[]", nest.element);
+  }
   nest.extent = extent;
-  nest.element = arena_printf(l->arena, "%s[]", nest.element);
   return nest;
 }
 
@@ -284,7 +299,7 @@ void lower_globals(struct promela_lower *l) {
   l->global = ARENA_ARRAY(l->arena, list->n, struct lower_storage);
   for (uint32_t i = 0; i < list->n; i++) {
     const struct promela_variable *v = list->at[i];
-    o.is_hidden = v->visibility == PROMELA_HIDDEN;
+    o.is_hidden = v->visibility == PROMELA_HIDDEN && !lower_is_setup(l);
     o.is_const = (v->type.base == PROMELA_CHAN || o.is_hidden) && !l->assigned[i];
     l->initialising = true;
     check_initial(l, v);

@@ -1,8 +1,9 @@
 /* ast.h - the checked syntax tree of a Promela model, made by promela_read().
  *
  * The tree is plain data in the model's arena. Macros and inlines are expanded, names are
- * resolved, types are attached, and gotos and breaks point to their labels and loops. Control
- * structure stays as written. For simplicity, all expressions share one node type, and so do
+ * resolved, types are attached, and gotos and breaks point to their labels and loops. Binders
+ * and calls of `let` are unrolled, and may share subtrees. Control structure otherwise stays as
+ * written. For simplicity, all expressions share one node type, and so do
  * all statements; each kind uses only some of the fields.
  *
  * Positions. `span` is always text that the user wrote. For code from a macro it is the
@@ -21,6 +22,7 @@
 #include "lang/promela/parse/ast_expr.h"
 
 #define PROMELA_MAX_DEPTH 500u
+#define PROMELA_MAX_DIMENSIONS 16u
 
 /* Bytes in the text of a statement, and in the key of a part of one. */
 enum { PROMELA_TEXT_WIDTH = 160, PROMELA_PART_WIDTH = 60 };
@@ -46,7 +48,8 @@ struct promela_stmt;
  *  DO            options               the same, repeated until a BREAK
  *  ATOMIC        body
  *  D_STEP        body, loop            loop: the one around it, or NULL
- *  BLOCK         body                  braces, or the body of an inline (then `inlined`)
+ *  BLOCK         body                  braces, the body of an inline (then `inlined`), or the
+ *                                      copies of an `each`, of which there may be none
  *  UNLESS        body, escape          at each statement of body, escape's first one goes
  *                                      first. Labels before it are those of body's statement
  *  GOTO          label
@@ -96,10 +99,15 @@ enum promela_stmt_kind {
   PROMELA_C_CODE
 };
 
-/* A list of statements; never empty in an accepted model. */
+/* A list of statements. */
 struct promela_sequence {
   struct span span;
   struct promela_stmt **at;
+  uint32_t n, capacity;
+};
+
+struct promela_options {
+  struct promela_sequence **at;
   uint32_t n, capacity;
 };
 
@@ -138,16 +146,18 @@ struct promela_stmt {
   bool has_arguments; /* `display` is the span's text with inline arguments substituted */
   bool is_counting;   /* made up for the head of a loop */
   bool is_implied;    /* made up for a label without a statement */
+  bool is_generated;  /* an `each`, or made up for a binder */
   bool at_start;      /* DECLARE: precedes all statements of the proctype */
   const struct promela_call *inlined; /* BLOCK: the body of this call */
   struct promela_expr *selected; /* in a statement made up for a SELECT's loop: its variable */
+  const char *values; /* for reports: those of the binders around it, "i = 1"; or NULL */
+  struct promela_expr *where; /* a further condition for its step; NULL in a condition */
+  /* For reports: the part of its conditions that says which instances have it; or NULL. */
+  struct promela_expr *instances;
   struct promela_expr *target, *a, *b;
   struct promela_exprs arguments;
   struct promela_variables variables;
-  struct {
-    struct promela_sequence **at;
-    uint32_t n, capacity;
-  } options;
+  struct promela_options options;
   struct promela_sequence *body, *escape;
   struct promela_label *label;
   struct promela_stmt *loop;
@@ -157,6 +167,15 @@ struct promela_stmt {
 /* The text that names the statement in trail files, unless there is a key in `display`. */
 static inline struct span promela_key_span(const struct promela_stmt *stmt) {
   return stmt->whole.source != NULL ? stmt->whole : stmt->span;
+}
+
+/* The number of values of a SELECT, if they are constant and few enough for one step; else 0. */
+static inline uint32_t promela_select_size(const struct promela_stmt *stmt) {
+  enum { MOST = 33 };
+  if (stmt->a->kind != PROMELA_CONST || stmt->b->kind != PROMELA_CONST)
+    return 0;
+  const int64_t n = (int64_t)stmt->b->value - stmt->a->value + 1;
+  return n < 1 || n > MOST ? 0 : (uint32_t)n;
 }
 
 /* A label. The prefixes "end", "accept" and "progress" set the corresponding flags. */
@@ -183,6 +202,7 @@ static inline bool promela_is_special(const struct promela_label *label) {
 enum promela_process_kind {
   PROMELA_PROCTYPE,
   PROMELA_INIT,
+  PROMELA_INITIALLY, /* runs before the initial state, so it is not in model->proctypes */
   PROMELA_NEVER,
   PROMELA_TRACE, /* its statements are SEND, RECEIVE and control only */
   PROMELA_NOTRACE
@@ -216,6 +236,8 @@ struct promela_formula {
   const char *code;
 };
 
+struct promela_let;
+
 /* c_decl, c_code, c_state, c_track outside of processes, in the order of the text. */
 enum promela_c_kind { PROMELA_C_DECL, PROMELA_C_GLOBAL_CODE, PROMELA_C_STATE, PROMELA_C_TRACK };
 
@@ -238,6 +260,7 @@ struct promela_model {
   const struct source *macros; /* the macros' definitions at the end of the text, or NULL */
   const char *preprocessed;    /* the text, if the options ask for it */
   bool as_spin;                /* follow Spin where it departs from its language reference */
+  bool is_plain;               /* refuse the forms that Spin lacks */
   unsigned revised, unrevised; /* as in struct ir_model and struct legacy */
   bool no_remarks;             /* do not report these differences */
   struct {
@@ -273,6 +296,11 @@ struct promela_model {
     struct promela_c_global *at;
     uint32_t n, capacity;
   } c_globals;
+  struct {
+    struct promela_let **at;
+    uint32_t n, capacity;
+  } lets; /* in `tree` */
+  struct promela_proctype *initially; /* may be NULL */
   /* Features that need special support in the search. */
   bool has_long_channel; /* the length of some channel does not fit a byte */
   bool uses_enabled, uses_pc_value, uses_last, uses_np, uses_priority, uses_c_code,

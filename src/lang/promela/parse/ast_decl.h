@@ -96,6 +96,7 @@ struct promela_struct {
 struct promela_channel {
   struct span span;
   uint32_t capacity; /* 0: rendezvous */
+  bool is_unordered;
   struct {
     struct promela_type *at;
     uint32_t n, capacity;
@@ -116,7 +117,10 @@ struct promela_variable {
   const struct promela_call *call;
   struct promela_type type;
   bool is_array;
-  uint32_t length; /* elements; 1 if not an array */
+  bool is_assigned;       /* a statement may change it; set by lower_scan() */
+  uint32_t length;        /* elements, in all dimensions; 1 if not an array */
+  uint32_t n_dimensions;  /* 0 if not an array */
+  const uint32_t *extent; /* by dimension */
   enum promela_visibility visibility;
   const struct promela_struct *structure; /* for a field: its typedef */
   struct promela_proctype *owner;         /* NULL: global or a field */

@@ -2,6 +2,7 @@
 #ifndef CAIRN_LANG_PROMELA_PARSE_AST_EXPR_H
 #define CAIRN_LANG_PROMELA_PARSE_AST_EXPR_H
 
+#include "ir/forms.h"
 #include "ir/operators.h"
 #include "lang/promela/parse/ast_decl.h"
 
@@ -10,7 +11,8 @@ struct promela_label;
 /*  kind          operands             value (32 bits, signed)
  *  CONST         value, symbol        a number, true, skip; of an mtype name: its number
  *  VARIABLE      variable, a          the variable, or its element a. Without an index an
- *                                     array stands for itself only in FOR_IN and EXCLUSIVE
+ *                                     array stands for itself only in FOR_IN and EXCLUSIVE.
+ *                                     `arguments` has the indices of further dimensions
  *  FIELD         b, variable, a       field of the struct b (VARIABLE, FIELD), or its element a
  *  PID_VALUE     -                    _pid, own process number
  *  NR_PR         -                    _nr_pr
@@ -86,6 +88,13 @@ enum promela_expr_kind {
   PROMELA_EQUIVALENT
 };
 
+/* A quantifier, a copy of its body or the call of a `let` that an expression stands for. */
+struct promela_form {
+  enum ir_form_kind kind;
+  const char *text; /* as in struct ir_form */
+  const struct promela_form *inner;
+};
+
 struct promela_expr {
   enum promela_expr_kind kind;
   struct span span;
@@ -95,7 +104,11 @@ struct promela_expr {
   bool random;        /* POLL: ??. AND, OR: contains empty, nempty, full or nfull */
   bool parenthesised; /* written in parentheses */
   bool is_in_macro;   /* its name or last token is from the body or an argument of a macro */
+  bool is_unrolled;   /* it was read under a binder or in a `let`, or stands for one */
+  bool is_bound;      /* it replaces a bound name, so enclosing spans do not show it */
+  bool is_joint;      /* an operator that unrolling has added */
   int32_t value;
+  const struct promela_form *form; /* the outermost one, or NULL */
   const struct promela_symbol *symbol;
   struct promela_variable *variable;
   struct promela_proctype *proctype;
@@ -110,6 +123,17 @@ struct promela_expr {
 static inline enum ir_expr_kind promela_operator(const struct promela_expr *e) {
   return e->kind > PROMELA_CONST && e->kind < PROMELA_VARIABLE ? (enum ir_expr_kind)e->kind
                                                                : IR_CONST;
+}
+
+/* Whether there is a temporal operator inside. These come last in the enum, from PROMELA_ALWAYS
+ * on. NULL has none. */
+static inline bool promela_is_temporal(const struct promela_expr *e) {
+  if (e == NULL)
+    return false;
+  if (e->kind == PROMELA_NOT || e->kind == PROMELA_AND || e->kind == PROMELA_OR ||
+      e->kind == PROMELA_IMPLIES || e->kind == PROMELA_EQUIVALENT)
+    return promela_is_temporal(e->a) || promela_is_temporal(e->b);
+  return e->kind >= PROMELA_ALWAYS;
 }
 
 #endif

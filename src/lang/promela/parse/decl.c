@@ -4,8 +4,6 @@
 
 #include "ir/ir.h"
 
-#include <string.h>
-
 /* What the declarators of one declaration share. */
 struct declaration {
   enum promela_decl_where where;
@@ -24,6 +22,10 @@ static bool parse_list(struct promela_parser *p, struct promela_variable *variab
   if (!variable->is_array) {
     promela_error(p, begin, "'%s' is not an array: it has one value", variable->name);
     return false;
+  }
+  if (promela_at(p, PROMELA_T_LBRACE) && variable->n_dimensions > 1) {
+    promela_error(p, p->token.position, "write the values in one list, row after row");
+    return promela_stop(p);
   }
   if (!promela_parse_exprs(p, &variable->list))
     return false;
@@ -138,10 +140,10 @@ static int32_t take_named_length(struct promela_parser *p, const struct declarat
   return differs && !is_revised ? earlier : length;
 }
 
-/* [ constant | NAME ] after the name. A variable as the length (is_name) stands for the number
- * in its declaration or, as in Spin, for 8 if that is not positive. */
+/* [ constant | NAME ]. A variable as the length (is_name) stands for the number in its
+ * declaration or, as in Spin, for 8 if that is not positive. */
 static bool parse_length(struct promela_parser *p, const struct declaration *d,
-                         struct promela_variable *variable) {
+                         uint32_t *extent) {
   const struct promela_position begin = p->token.position;
   promela_advance(p);
   int32_t length = take_named_length(p, d);
@@ -162,8 +164,31 @@ static bool parse_length(struct promela_parser *p, const struct declaration *d,
     promela_error(p, begin, "an array cannot be a parameter");
     return false;
   }
+  *extent = (uint32_t)length;
+  return true;
+}
+
+static bool parse_dimensions(struct promela_parser *p, const struct declaration *d,
+                             struct promela_variable *variable) {
+  struct {
+    uint32_t *at;
+    uint32_t n, capacity;
+  } extents = {0};
+  while (promela_at(p, PROMELA_T_LBRACKET)) {
+    const struct promela_position begin = p->token.position;
+    if ((extents.n > 0 && !promela_allow_form(p, "arrays of several dimensions")) ||
+        !parse_length(p, d, ARENA_PUSH(p->arena, &extents)))
+      return false;
+    variable->length *= extents.at[extents.n - 1];
+    if (variable->length > 65535 || extents.n > PROMELA_MAX_DIMENSIONS) {
+      promela_error(p, begin, "an array has at most 65535 elements, in %u dimensions",
+                    PROMELA_MAX_DIMENSIONS);
+      return false;
+    }
+  }
   variable->is_array = true;
-  variable->length = (uint32_t)length;
+  variable->n_dimensions = extents.n;
+  variable->extent = extents.at;
   return true;
 }
 
@@ -288,7 +313,7 @@ static bool check_size(struct promela_parser *p, const struct declaration *d,
   return false;
 }
 
-/* [: number | [ constant ]] [= value] after the name */
+/* [: number | {[ constant ]}] [= value] after the name */
 static bool parse_rest(struct promela_parser *p, const struct declaration *d,
                        struct promela_name *name, struct promela_position position) {
   struct promela_variable *variable = ARENA_NEW(p->arena, struct promela_variable);
@@ -301,13 +326,11 @@ static bool parse_rest(struct promela_parser *p, const struct declaration *d,
   variable->structure = d->structure;
   variable->owner = d->where == PROMELA_DECL_FIELD ? NULL : p->proctype;
   variable->is_parameter = d->where == PROMELA_DECL_PARAMETER;
-  if (name->text[0] == '_' &&
-      (name->text[1] == '\0' || strcmp(name->text, "_pid") == 0 ||
-       strcmp(name->text, "_nr_pr") == 0 || strcmp(name->text, "_last") == 0)) {
+  if (promela_is_predefined(name->text)) {
     promela_error(p, position, "'%s' is declared by the language", name->text);
     return false;
   }
-  if (promela_at(p, PROMELA_T_LBRACKET) ? !parse_length(p, d, variable)
+  if (promela_at(p, PROMELA_T_LBRACKET) ? !parse_dimensions(p, d, variable)
                                         : !parse_width(p, variable))
     return false;
   if (promela_at(p, PROMELA_T_ASSIGN) && !parse_initial(p, d, variable))
@@ -329,7 +352,7 @@ static bool parse_rest(struct promela_parser *p, const struct declaration *d,
   return true;
 }
 
-/* declarator: NAME [: number | [ constant ]] [= value]. After an error the name is bound to a
+/* declarator: NAME [: number | {[ constant ]}] [= value]. After an error the name is bound to a
  * placeholder, so that its uses cause no further messages. */
 static bool parse_declarator(struct promela_parser *p, const struct declaration *d) {
   struct promela_position position;

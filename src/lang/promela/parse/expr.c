@@ -52,6 +52,7 @@ struct promela_expr *promela_new_expr(struct promela_parser *p, enum promela_exp
   }
   e->call = begin.call;
   e->height = 1;
+  e->is_unrolled = p->form.text != NULL;
   e->type = (struct promela_type){.base = PROMELA_INT, .bits = 32, .is_signed = true};
   return e;
 }
@@ -105,7 +106,8 @@ static bool is_channel_test(const struct promela_expr *e) {
 }
 
 static bool has_channel_test(const struct promela_expr *e) {
-  return is_channel_test(e) || ((e->kind == PROMELA_AND || e->kind == PROMELA_OR) && e->random);
+  return e->form == NULL &&
+         (is_channel_test(e) || ((e->kind == PROMELA_AND || e->kind == PROMELA_OR) && e->random));
 }
 
 /* Rejects an operand that contains empty, nempty, full or nfull. */
@@ -118,34 +120,52 @@ static bool check_operand(struct promela_parser *p, const struct promela_expr *e
   return false;
 }
 
-/* Sets the height of an operator's node. If that is too great, abandons parsing and returns
- * false. */
-static bool set_height(struct promela_parser *p, struct promela_expr *e) {
-  uint32_t height = e->a->height;
-  if (e->b != NULL && e->b->height > height)
-    height = e->b->height;
-  e->height = height + 1;
-  if (height <= 2 * PROMELA_MAX_DEPTH)
+bool promela_check_height(struct promela_parser *p, const struct promela_expr *e) {
+  if (e->height <= 2 * PROMELA_MAX_DEPTH + 1)
     return true;
   promela_error(p, promela_position_of(e), "this expression has too many operators");
   return promela_stop(p);
 }
 
-/* The node of a binary operator, or NULL after an error. The kinds from ALWAYS on are the
- * operators of formulas. */
+/* Gives an operator's node its operands, with the height and type that follow. The kinds from
+ * ALWAYS on are the operators of formulas. */
+static void set_operands(struct promela_expr *e, struct promela_expr *a,
+                         struct promela_expr *b) {
+  e->a = a;
+  e->b = b;
+  e->height = 1 + MAX_OF(a->height, b == NULL ? 0 : b->height);
+  if (ir_operator_is(promela_operator(e), IR_BOOLEAN) || e->kind >= PROMELA_ALWAYS)
+    e->type = (struct promela_type){.base = PROMELA_BIT, .is_bool = true, .bits = 1};
+}
+
+struct promela_expr *promela_joint(struct promela_parser *p, enum promela_expr_kind kind,
+                                   struct promela_expr *a, struct promela_expr *b) {
+  const struct promela_expr *last = b != NULL && b->kind != PROMELA_CONST ? b : a;
+  struct promela_expr *e = promela_new_expr(p, kind, promela_position_of(last));
+  set_operands(e, a, b);
+  e->span = last->span;
+  e->is_joint = e->is_unrolled = true;
+  return e;
+}
+
+/* The node of a binary operator, or NULL after an error. */
 static struct promela_expr *new_binary(struct promela_parser *p, const struct binary_op *op,
                                        struct promela_expr *a, struct promela_expr *b) {
   const bool is_logical = op->kind == PROMELA_AND || op->kind == PROMELA_OR;
   if (!is_logical && (!check_operand(p, a) || !check_operand(p, b)))
     return NULL;
   struct promela_expr *e = promela_new_expr(p, op->kind, promela_position_of(a));
-  e->a = a;
-  e->b = b;
+  set_operands(e, a, b);
   /* `random` is unused for AND and OR, so it records whether they contain a channel test. */
   e->random = is_logical && (has_channel_test(a) || has_channel_test(b));
-  if (ir_operator_is(promela_operator(e), IR_BOOLEAN) || op->kind >= PROMELA_ALWAYS)
-    e->type = (struct promela_type){.base = PROMELA_BIT, .is_bool = true, .bits = 1};
-  return set_height(p, e) ? e : NULL;
+  return promela_check_height(p, e) ? e : NULL;
+}
+
+/* True if the left operand of &&, || or -> is a constant that decides the result. */
+static bool is_decisive(enum promela_expr_kind kind, const struct promela_expr *left) {
+  int32_t value;
+  return (kind == PROMELA_AND || kind == PROMELA_OR || kind == PROMELA_IMPLIES) &&
+         promela_evaluate(left, PROMELA_NO_PID, &value) && (value != 0) == (kind == PROMELA_OR);
 }
 
 static struct promela_expr *parse_unary(struct promela_parser *);
@@ -165,7 +185,13 @@ static struct promela_expr *parse_binary(struct promela_parser *p, int precedenc
       return left;
     for (uint32_t i = 0; i < n; i++)
       promela_advance(p);
+    /* Under a binder, an operand that is never evaluated is not unrolled. */
+    const bool is_skipped = p->form.text != NULL && is_decisive(op.kind, left);
+    p->n_dry += is_skipped;
     struct promela_expr *right = parse_binary(p, op.precedence + 1);
+    p->n_dry -= is_skipped;
+    if (is_skipped && right != NULL)
+      right = promela_number(p, 0, promela_position_of(right));
     left = right == NULL ? NULL : new_binary(p, &op, left, right);
   }
   return NULL;
@@ -213,7 +239,8 @@ static uint32_t unary_operator(struct promela_parser *p, enum promela_expr_kind 
   *kind = PROMELA_EVENTUALLY;
   if (at_pair(p, PROMELA_T_LT, PROMELA_T_GT))
     return 2;
-  if (!promela_at(p, PROMELA_T_NAME))
+  if (!promela_at(p, PROMELA_T_NAME) || promela_find_bound(p) != NULL ||
+      (p->let != NULL && promela_intern(p, p->token.text, p->token.length)->binding != NULL))
     return 0;
   if (promela_token_is(&p->token, "eventually"))
     return 1;
@@ -247,10 +274,8 @@ static struct promela_expr *parse_unary(struct promela_parser *p) {
   struct promela_expr *e = a;
   for (uint32_t i = 0; i < (twice ? 2u : 1u); i++) {
     e = promela_new_expr(p, kind, sign.position);
-    e->a = a;
-    if (ir_operator_is(promela_operator(e), IR_BOOLEAN) || kind >= PROMELA_ALWAYS)
-      e->type = (struct promela_type){.base = PROMELA_BIT, .is_bool = true, .bits = 1};
-    if (!set_height(p, e))
+    set_operands(e, a, NULL);
+    if (!promela_check_height(p, e))
       return NULL;
     a = e;
   }
@@ -268,6 +293,8 @@ bool promela_fold(const struct promela_expr *e, int32_t *value) {
     *value = e->value;
     return true;
   }
+  if (e->form != NULL)
+    return promela_evaluate(e, PROMELA_NO_PID, value);
   return ir_is_operator(op) && !ir_operator_is(op, IR_BOOLEAN) && promela_fold(e->a, &a) &&
          (e->b == NULL || promela_fold(e->b, &b)) && ir_fold(op, a, b, value);
 }

@@ -4,6 +4,9 @@
  */
 #include "lang/promela/parse/expr_text.h"
 
+/* The arguments of a `let` are shared, so a text could be exponentially longer than its tree. */
+enum { MAX_UNROLLED = 400 };
+
 struct writer {
   struct arena *arena;
   char *at;
@@ -47,7 +50,9 @@ static void put_between(struct writer *w, const char *open, const struct promela
 }
 
 static void put_operand(struct writer *w, const struct promela_expr *e) {
-  const bool has_brackets = e->parenthesised && e->height > 1 && e->kind != PROMELA_COND;
+  const bool is_operand = e->is_bound && e->b == NULL && e->variable != NULL;
+  const bool has_brackets =
+      e->parenthesised && e->height > 1 && e->kind != PROMELA_COND && !is_operand;
   put_between(w, has_brackets ? "(" : "", e, has_brackets ? ")" : "");
 }
 
@@ -66,6 +71,13 @@ static void put_operator(struct writer *w, const struct promela_expr *e) {
 }
 
 static void put_expr(struct writer *w, const struct promela_expr *e) {
+  const struct promela_form *form = e->form;
+  while (form != NULL && form->kind == IR_COPY)
+    form = form->inner;
+  if (form != NULL || (e->is_unrolled && w->n > MAX_UNROLLED)) {
+    put(w, form != NULL ? form->text : "…");
+    return;
+  }
   switch (e->kind) {
   case PROMELA_CONST:
     put(w, e->symbol != NULL ? e->symbol->name : arena_printf(w->arena, "%d", (int)e->value));
@@ -75,6 +87,8 @@ static void put_expr(struct writer *w, const struct promela_expr *e) {
     put_between(w, "", e->b, ".");
     put(w, e->variable->name);
     put_between(w, "[", e->a, "]");
+    for (uint32_t i = 0; i < e->arguments.n; i++)
+      put_between(w, "[", e->arguments.at[i], "]");
     break;
   case PROMELA_COND:
     put_between(w, "(", e->a, " -> ");

@@ -1,8 +1,8 @@
 /* file.c - parses the top-level units of a Promela model.
  *
  *   model  {unit}
- *   unit   proctype | init | never | trace | ltl | inline | typedef | declaration
- *        | embedded C | ;
+ *   unit   proctype | init | initially | never | trace | ltl | inline | let | typedef
+ *        | declaration | embedded C | ;
  *
  * Formulas are parsed after all other units, so they may use names declared later.
  */
@@ -28,7 +28,7 @@ static struct promela_proctype *new_proctype(struct promela_parser *p,
 
 static void enter_proctype(struct promela_parser *p, struct promela_proctype *proctype) {
   p->proctype = proctype;
-  p->has_statements = p->has_labels = false;
+  p->has_statements = p->has_labels = p->is_at_guard = false;
   p->loop = p->d_step = NULL;
   promela_open_scope(p);
 }
@@ -181,6 +181,25 @@ static void parse_init(struct promela_parser *p) {
   promela_advance(p);
   if (parse_priority(p))
     parse_body(p);
+  leave_proctype(p);
+}
+
+/* initially: initially body */
+static void parse_initially(struct promela_parser *p) {
+  struct promela_proctype *proctype = ARENA_NEW(p->arena, struct promela_proctype);
+  *proctype = (struct promela_proctype){.kind = PROMELA_INITIALLY,
+                                        .name = "initially",
+                                        .span = p->token.position.span,
+                                        .n_active = 1};
+  if (!promela_allow_form(p, "'initially'"))
+    return;
+  if (p->model->initially != NULL &&
+      promela_soft_error(p, p->token.position, "a model has one 'initially'"))
+    diag_add(p->diag, DIAG_NOTE, p->model->initially->span, "the first one");
+  p->model->initially = proctype;
+  enter_proctype(p, proctype);
+  promela_advance(p);
+  parse_body(p);
   leave_proctype(p);
 }
 
@@ -390,6 +409,10 @@ static void parse_unit(struct promela_parser *p) {
   default:
     if (promela_at_declaration(p))
       promela_parse_declaration(p, PROMELA_DECL_GLOBAL, NULL, NULL);
+    else if (promela_at_word(p, "let"))
+      promela_parse_let(p);
+    else if (promela_at_word(p, "initially"))
+      parse_initially(p);
     else
       promela_unexpected(p, "a proctype, init, a declaration or another part of a model");
   }

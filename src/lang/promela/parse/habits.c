@@ -16,6 +16,7 @@
 #define LOOP   "a loop is written do :: condition -> … :: else -> break od"
 #define FUNCTION                                                                               \
   "there are no functions: inline is a text with parameters, and run starts a process"
+#define BINDER "this word needs a range with two ends, as in (i : 0 .. N-1) { … }"
 #define TYPES "the types are bit, bool, byte, short, int, unsigned, mtype, chan, pid"
 
 const char *promela_foreign_hint(const char *word) {
@@ -30,6 +31,10 @@ const char *promela_foreign_hint(const char *word) {
       {"sleep", "there is no time: a process may always stay where it is"},
       {"lock", "a lock is taken by atomic { !busy -> busy = true }"},
       {"await", "a condition alone is a statement: it waits until it holds"},
+      {"forall", BINDER},
+      {"exists", BINDER},
+      {"each", BINDER},
+      {"any", "a family is written :: any (i : 0 .. N-1) …, directly after '::'"},
       {"continue", "goto a label in front of the loop goes on with it"},
       {"and", "this operator is written &&"},
       {"or", "this operator is written ||"},

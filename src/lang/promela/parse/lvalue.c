@@ -43,25 +43,43 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
   return NULL;
 }
 
-/* Parses the optional [ expr ] after a variable into e->a. An array needs it unless `whole` is
- * set. A scalar may have the index 0. */
+bool promela_parse_indices(struct promela_parser *p, struct promela_expr *e) {
+  const bool outer = p->allow_struct;
+  while (promela_take(p, PROMELA_T_LBRACKET)) {
+    p->allow_struct = false;
+    struct promela_expr *index = promela_parse_expr(p);
+    p->allow_struct = outer;
+    if (index == NULL || !promela_expect(p, PROMELA_T_RBRACKET, "after the index"))
+      return false;
+    *(e->a == NULL ? &e->a : ARENA_PUSH(p->tree, &e->arguments)) = index;
+    e->height = MAX_OF(e->height, index->height + 1);
+  }
+  return true;
+}
+
+bool promela_check_indices(struct promela_parser *p, const struct promela_expr *e) {
+  const uint32_t wanted = MAX_OF(e->variable->n_dimensions, 1), n = 1 + e->arguments.n;
+  if (n != wanted)
+    promela_error(p, promela_position_of(e), "'%s' has %u dimension%s, but %u %s given",
+                  e->variable->name, wanted, wanted == 1 ? "" : "s", n,
+                  n == 1 ? "index is" : "indices are");
+  return n == wanted;
+}
+
+/* Parses the indices after a variable. An array needs them unless `whole` is set. A scalar may
+ * have the index 0. */
 static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool whole) {
   struct promela_variable *variable = e->variable;
   if (promela_at(p, PROMELA_T_LBRACKET)) {
-    promela_advance(p);
-    const bool outer = p->allow_struct;
-    p->allow_struct = false;
-    e->a = promela_parse_expr(p);
-    p->allow_struct = outer;
-    if (e->a == NULL || !promela_expect(p, PROMELA_T_RBRACKET, "after the index"))
-      return false;
     int32_t value;
+    if (!promela_parse_indices(p, e))
+      return false;
     if (!variable->is_array && !(promela_fold(e->a, &value) && value == 0))
       return promela_error(p, promela_position_of(e), "'%s' is not an array", variable->name),
              false;
-    if (e->a->height >= e->height)
-      e->height = e->a->height + 1;
-  } else if (variable->is_array && (!whole || promela_at(p, PROMELA_T_DOT))) {
+    if (!promela_check_indices(p, e))
+      return false;
+  } else if (variable->is_array && e->a == NULL && (!whole || promela_at(p, PROMELA_T_DOT))) {
     if (promela_error(p, promela_position_of(e), "the array '%s' needs an index here",
                       variable->name))
       promela_hint(p, "write '%s[0]' for its first element", variable->name);
@@ -88,17 +106,9 @@ static void warn_of_replaced_field(struct promela_parser *p, const struct promel
         (struct promela_namesakes){.meant = e->variable->span, .other = written->span});
 }
 
-/* lvalue: NAME [ [ expr ] ] {. NAME [ [ expr ] ]} */
-static struct promela_expr *parse_variable(struct promela_parser *p, struct promela_name *name,
-                                           bool whole) {
-  const struct promela_position begin = p->token.position;
-  struct promela_variable *variable = promela_find_variable(p, name, begin);
-  if (variable == NULL || p->panic)
-    return NULL;
-  promela_warn_of_namesakes(p, variable);
-  promela_advance(p);
-  struct promela_expr *e = promela_new_expr(p, PROMELA_VARIABLE, begin);
-  e->variable = variable;
+/* {[ expr ]} {. NAME {[ expr ]}} after the variable `e` */
+static struct promela_expr *parse_path(struct promela_parser *p, struct promela_expr *e,
+                                       struct promela_position begin, bool whole) {
   if (!parse_index(p, e, whole))
     return NULL;
   e->span = promela_span_from(p, begin);
@@ -135,6 +145,38 @@ static struct promela_expr *parse_variable(struct promela_parser *p, struct prom
   return e;
 }
 
+static struct promela_expr *parse_variable(struct promela_parser *p, bool whole) {
+  const struct promela_position begin = p->token.position;
+  struct promela_variable *variable =
+      promela_find_variable(p, promela_intern(p, p->token.text, p->token.length), begin);
+  if (variable == NULL || p->panic)
+    return NULL;
+  promela_warn_of_namesakes(p, variable);
+  promela_advance(p);
+  struct promela_expr *e = promela_new_expr(p, PROMELA_VARIABLE, begin);
+  e->variable = variable;
+  return parse_path(p, e, begin, whole);
+}
+
+/* The parameter of a `let` may stand for a variable, and so for any path in a dry pass. */
+static struct promela_expr *parse_bound(struct promela_parser *p, struct promela_bound *bound,
+                                        bool whole) {
+  const struct promela_position begin = p->token.position;
+  struct promela_expr *e = promela_take_bound(p, bound);
+  while (bound->is_parameter && !bound->has_value &&
+         (promela_at(p, PROMELA_T_LBRACKET) || promela_at(p, PROMELA_T_DOT)))
+    if (promela_take(p, PROMELA_T_DOT) ? !promela_expect(p, PROMELA_T_NAME, "of a field")
+                                       : !promela_parse_indices(p, e))
+      return NULL;
+  if (!bound->has_value || (e->kind != PROMELA_VARIABLE && e->kind != PROMELA_FIELD))
+    return e;
+  if (e->a != NULL && promela_at(p, PROMELA_T_LBRACKET)) {
+    promela_error(p, begin, "'%s' is not an array", bound->name->text);
+    return NULL;
+  }
+  return parse_path(p, e, begin, whole);
+}
+
 struct promela_expr *promela_parse_lvalue(struct promela_parser *p, bool whole) {
   if (p->token.kind != PROMELA_T_NAME) {
     promela_unexpected(p, "a variable");
@@ -143,7 +185,8 @@ struct promela_expr *promela_parse_lvalue(struct promela_parser *p, bool whole) 
   struct promela_expr *e = parse_predefined(p);
   if (e != NULL)
     return e;
-  e = parse_variable(p, promela_intern(p, p->token.text, p->token.length), whole);
+  struct promela_bound *bound = promela_find_bound(p);
+  e = bound != NULL ? parse_bound(p, bound, whole) : parse_variable(p, whole);
   if (e != NULL && e->type.base == PROMELA_STRUCT && !whole && !p->allow_struct) {
     promela_error(p, promela_position_of(e), "a whole struct cannot be used here");
     return NULL;

@@ -8,7 +8,17 @@
  */
 #include "lang/promela/parse/parser.h"
 
-/* target: a variable to assign, or a value to match */
+static struct promela_expr *matching(struct promela_parser *p, struct promela_expr *a,
+                                     struct promela_position begin) {
+  struct promela_expr *e = promela_new_expr(p, PROMELA_EVAL, begin);
+  e->a = a;
+  e->height = a->height + 1;
+  e->type = a->type;
+  return e;
+}
+
+/* target: a variable to assign, or a value to match. A bound name, a `let` and a quantifier are
+ * values. */
 static struct promela_expr *parse_target(struct promela_parser *p) {
   const struct promela_position begin = p->token.position;
   if (promela_take(p, PROMELA_T_EVAL)) {
@@ -18,11 +28,7 @@ static struct promela_expr *parse_target(struct promela_parser *p) {
     if (a == NULL || !promela_check_value(p, a, false) ||
         !promela_expect(p, PROMELA_T_RPAREN, "after the argument of 'eval'"))
       return NULL;
-    struct promela_expr *e = promela_new_expr(p, PROMELA_EVAL, begin);
-    e->a = a;
-    e->height = a->height + 1;
-    e->type = a->type;
-    return e;
+    return matching(p, a, begin);
   }
   const bool minus = promela_take(p, PROMELA_T_MINUS);
   if (minus && !promela_at(p, PROMELA_T_NUMBER)) {
@@ -32,6 +38,8 @@ static struct promela_expr *parse_target(struct promela_parser *p) {
   struct promela_expr *e = promela_parse_primary(p);
   if (e == NULL)
     return NULL;
+  if (e->kind != PROMELA_CONST && (e->is_bound || e->form != NULL))
+    return promela_check_value(p, e, false) ? matching(p, e, begin) : NULL;
   const bool fits = e->kind == PROMELA_CONST || e->kind == PROMELA_VARIABLE ||
                     e->kind == PROMELA_FIELD || e->kind == PROMELA_SCRATCH;
   if (!fits) {

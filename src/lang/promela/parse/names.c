@@ -85,13 +85,18 @@ bool promela_bind(struct promela_parser *p, struct promela_name *name,
   return true;
 }
 
-/* Describes the name's meaning if it is something other than a variable; else NULL. */
-static const char *other_meaning(const struct promela_name *name) {
+const char *promela_other_meaning(const struct promela_name *name) {
   return name->symbol != NULL       ? "a constant of an mtype"
          : name->structure != NULL  ? "a typedef"
          : name->proctype != NULL   ? "a proctype"
          : name->inline_def != NULL ? "an inline"
+         : name->let != NULL        ? "a let"
                                     : NULL;
+}
+
+bool promela_is_predefined(const char *name) {
+  return strcmp(name, "_") == 0 || strcmp(name, "_pid") == 0 || strcmp(name, "_nr_pr") == 0 ||
+         strcmp(name, "_last") == 0;
 }
 
 struct promela_name *promela_new_name(struct promela_parser *p, const char *what,
@@ -105,7 +110,7 @@ struct promela_name *promela_new_name(struct promela_parser *p, const char *what
     return NULL;
   }
   struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
-  const char *meaning = other_meaning(name);
+  const char *meaning = promela_other_meaning(name);
   if (meaning != NULL) {
     promela_error(p, *position, "'%s' is already the name of %s", name->text, meaning);
     return NULL;
@@ -123,7 +128,7 @@ static const char *closest(struct promela_parser *p, const struct promela_name *
   for (uint32_t i = 0; i < p->names.n && names.n < 10000; i++) {
     const struct promela_name *name = p->names.at[i];
     if ((name->binding != NULL && !name->binding->is_placeholder) || name->symbol != NULL ||
-        name->inline_def != NULL)
+        name->inline_def != NULL || name->let != NULL || name->bound != NULL)
       *ARENA_PUSH(p->arena, &names) = name->text;
   }
   return diag_closest(wrong->text, names.at, names.n);
@@ -204,6 +209,8 @@ static bool is_declared_later(const struct promela_parser *p, const char *name) 
         at->kind == PROMELA_T_NAME ? promela_keyword(at->text, at->length) : at->kind;
     const bool begins =
         last >= PROMELA_T_TYPE_BIT || last == PROMELA_T_INLINE || last == PROMELA_T_TYPEDEF;
+    if (last == PROMELA_T_NAME && token_is(at - 1, "let") && token_is(at, name))
+      return true;
     declares = (begins || declares) && (is_in_declaration(kind) ||
                                         (kind == PROMELA_T_LBRACE && last != PROMELA_T_NAME));
     const bool is_function = last != PROMELA_T_INLINE && at + 1 < p->frames.at[0].end &&
@@ -227,7 +234,9 @@ static void hint_for_unknown(struct promela_parser *p, const struct promela_name
   const char *known = promela_foreign_hint(name->text), *other = closest(p, name);
   const struct promela_proctype *read = owner_of(p, name->text);
   const char *owner = read != NULL ? read->name : later_owner(p, name->text);
-  if (owner == NULL && is_declared_later(p, name->text))
+  if (p->let != NULL && strcmp(p->let->name, name->text) == 0)
+    promela_hint(p, "a 'let' cannot use itself");
+  else if (owner == NULL && is_declared_later(p, name->text))
     promela_hint(p, "'%s' is declared further down, but must be declared before it is used",
                  name->text);
   else if (known != NULL)
@@ -249,8 +258,7 @@ static void hint_for_unknown(struct promela_parser *p, const struct promela_name
     promela_hint(p, "%s", promela_foreign_hint("function"));
 }
 
-/* Whether text in the call `at` (NULL: in no inline) lies within `call`. */
-static bool is_within(const struct promela_call *at, const struct promela_call *call) {
+bool promela_is_within(const struct promela_call *at, const struct promela_call *call) {
   while (at != NULL && at != call)
     at = at->outer;
   return at == call;
@@ -259,7 +267,7 @@ static bool is_within(const struct promela_call *at, const struct promela_call *
 const struct promela_binding *promela_binding_at(const struct promela_name *name,
                                                  const struct promela_call *call) {
   for (const struct promela_binding *b = name->binding; b != NULL; b = b->shadowed)
-    if (b->is_placeholder || is_within(call, b->variable->call))
+    if (b->is_placeholder || promela_is_within(call, b->variable->call))
       return b;
   return name->binding;
 }
@@ -319,12 +327,16 @@ static struct promela_variable *only_local(const struct promela_parser *p, const
 struct promela_variable *promela_find_variable(struct promela_parser *p,
                                                struct promela_name *name,
                                                struct promela_position position) {
+  for (const struct promela_binding *b = name->binding; p->let != NULL && b != NULL;
+       b = b->shadowed)
+    if (b->depth == 0 && !b->is_placeholder) /* a `let` sees no locals */
+      return b->variable;
   if (name->binding != NULL)
     return visible_variable(p, name, position);
   struct promela_variable *local = p->has_old_scopes ? only_local(p, name->text) : NULL;
   if (local != NULL)
     return local;
-  const char *meaning = other_meaning(name);
+  const char *meaning = promela_other_meaning(name);
   const bool reported =
       meaning != NULL
           ? promela_error(p, position, "'%s' is %s, not a variable", name->text, meaning)

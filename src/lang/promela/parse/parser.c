@@ -162,5 +162,6 @@ void promela_end_stmt(struct promela_parser *p, struct promela_stmt *stmt) {
   if (p->last_in_text.source == stmt->span.source && p->last_in_text.end > stmt->span.end)
     stmt->span.end = p->last_in_text.end;
   stmt->code = promela_join(p->tree, p->log.at, p->log.n, false);
+  stmt->values = promela_bound_values(p);
   promela_show_stmt(p, stmt);
 }

@@ -14,6 +14,7 @@
 #define CAIRN_LANG_PROMELA_PARSE_PARSER_H
 
 #include "lang/promela/parse/ast.h"
+#include "lang/promela/parse/evaluate.h"
 #include "lang/promela/text/token.h"
 
 #include "base/hash_table.h"
@@ -39,6 +40,29 @@ struct promela_binding {
   bool is_placeholder; /* placeholder for a name already reported; suppresses further errors */
 };
 
+/* A definition (let.c). */
+struct promela_let {
+  const char *name;
+  struct span span;
+  struct promela_tokens parameters, body;
+  bool is_checked;                    /* its definition has been read */
+  bool is_in_process, is_in_property; /* where it is called */
+};
+
+/* A name of a binder, or a parameter of a `let`, while its scope is being read (bound.c). */
+struct promela_bound {
+  struct promela_name *name;
+  const struct promela_call *call;           /* the call of an inline whose body has it */
+  struct promela_bound *previous, *shadowed; /* the next outer one; that of the same name */
+  uint32_t let_depth;
+  bool has_value; /* false in a dry pass */
+  bool is_parameter, is_of_statement;
+  bool is_wanted; /* the next statement is to show its value */
+  int32_t number;
+  const struct promela_expr *argument; /* of a parameter */
+  uint32_t n_tokens;                   /* those of the argument, which each use counts again */
+};
+
 /* An interned name with all of its current meanings. */
 struct promela_name {
   const char *text;
@@ -47,7 +71,11 @@ struct promela_name {
   struct promela_struct *structure;
   struct promela_proctype *proctype;
   struct promela_inline *inline_def;
+  struct promela_let *let;
   struct promela_binding *binding;
+  struct promela_bound *bound;
+  bool has_pids, is_range; /* the next two members are set; a binder ranges over them */
+  int32_t first_pid, n_pids;
   struct promela_label_list labels; /* the labels with this name, in all proctypes */
   /* The block of the last promela_home() for this name, and its proctype. */
   uint32_t home;
@@ -77,7 +105,7 @@ struct promela_jump {
 
 /* A run or remote reference to be resolved at the end of the text. */
 struct promela_fixup {
-  struct promela_expr *expr; /* RUN, REMOTE_LABEL or REMOTE_VAR */
+  struct promela_expr *expr; /* RUN, REMOTE_LABEL or REMOTE_VAR; NULL for `in PROCTYPE` */
   struct promela_name *name; /* names the proctype, the label or the variable */
   struct promela_position position;
   const struct promela_parameter *replaces; /* the parameter whose argument that is, or NULL */
@@ -93,6 +121,17 @@ struct promela_grammar {
   struct promela_expr *(*primary)(struct promela_parser *);
   bool (*receive)(struct promela_parser *, struct promela_exprs *);
   struct promela_sequence *(*block)(struct promela_parser *, const char *what);
+  struct promela_sequence *(*sequence)(struct promela_parser *);
+};
+
+/* A position in the stream, with the members of the parser that say so. */
+struct promela_mark {
+  const struct promela_frame *frame;
+  uint32_t n_frames, parentheses, n_logged;
+  struct promela_token token, held, ahead;
+  bool has_held, has_ahead;
+  enum promela_token_kind last, last_token, consumed;
+  struct span last_span, last_in_text, last_place;
 };
 
 struct promela_parser {
@@ -132,7 +171,21 @@ struct promela_parser {
   void (*observe)(struct promela_parser *); /* called before a token is consumed; or NULL */
   void *observer;
   uint32_t n_consumed;
+  uint32_t n_silent;     /* unless 0, tokens are neither observed nor counted as consumed */
   struct arena *origins; /* as in promela_pp_options */
+
+  /* binders and `let` */
+  struct promela_token form;   /* the word of the outermost one; without a text if none */
+  struct promela_bound *bound; /* the innermost bound name, or NULL */
+  uint32_t n_bound_uses;
+  uint32_t n_dry;                /* unless 0, the text is read only to find its end and errors */
+  const struct promela_let *let; /* the innermost one whose body is being read, or NULL */
+  uint32_t let_depth;
+  struct pair_map copied_calls; /* finds the first of the calls at one place in `first_calls` */
+  struct {
+    const struct ts_call **at;
+    uint32_t n, capacity;
+  } first_calls;
 
   /* names.c */
   struct {
@@ -150,6 +203,7 @@ struct promela_parser {
   struct promela_stmt *loop, *d_step; /* innermost loop, outermost d_step */
   bool has_statements;                /* a statement has been parsed in this proctype */
   bool has_labels;                    /* a label has been parsed in this proctype */
+  bool is_at_guard; /* the next step opens an option, an escape or a d_step */
   bool in_formula, in_assertion;
   bool has_old_scopes;                 /* spin -O: a local is also known after its block */
   bool is_command_line;                /* the text is a command-line condition */
@@ -190,11 +244,21 @@ bool promela_skip_block(struct promela_parser *, const struct promela_token **be
 /* Restarts the stream on the given tokens. */
 void promela_read_tokens(struct promela_parser *, const struct promela_token *begin,
                          const struct promela_token *end);
+struct promela_mark promela_mark(struct promela_parser *);
+/* Goes back, or forward, to a mark, unless parsing has been abandoned. The log stays as it is. */
+void promela_rewind(struct promela_parser *, const struct promela_mark *);
+/* Reports that the model expands to too many tokens, and abandons parsing. Returns false. */
+bool promela_refuse_size(struct promela_parser *);
 
 /* ---- report.c, parser.c ---- */
 
 static inline bool promela_at(const struct promela_parser *p, enum promela_token_kind kind) {
   return p->token.kind == kind;
+}
+
+/* For the words that are keywords only in some places. */
+static inline bool promela_at_word(const struct promela_parser *p, const char *word) {
+  return promela_at(p, PROMELA_T_NAME) && promela_token_is(&p->token, word);
 }
 
 /* Consumes the current token if it has this kind. promela_expect() otherwise reports an error,
@@ -270,6 +334,12 @@ bool promela_bind(struct promela_parser *, struct promela_name *, struct promela
  * inline. Returns NULL after an error; `what` describes the expected name. */
 struct promela_name *promela_new_name(struct promela_parser *, const char *what,
                                       struct promela_position *);
+/* Describes the name's meaning if it is something other than a variable; else NULL. */
+const char *promela_other_meaning(const struct promela_name *);
+/* True for _pid and the other names that cannot be declared. */
+bool promela_is_predefined(const char *name);
+/* Whether text in the call `at` (NULL: in no inline) lies within `call`. */
+bool promela_is_within(const struct promela_call *at, const struct promela_call *call);
 /* The variable of that name, or NULL after an error. An undeclared name is reported once; later
  * uses get its placeholder and enter panic mode silently. */
 struct promela_variable *promela_find_variable(struct promela_parser *, struct promela_name *,
@@ -321,6 +391,73 @@ struct promela_expr *promela_parse_priority(struct promela_parser *);
 struct promela_expr *promela_number(struct promela_parser *, int32_t, struct promela_position);
 /* Evaluates a constant expression. Returns false if it cannot be evaluated. */
 bool promela_fold(const struct promela_expr *, int32_t *value);
+/* An operator that unrolling adds, with the span of its last operand. `b` may be NULL. */
+struct promela_expr *promela_joint(struct promela_parser *, enum promela_expr_kind,
+                                   struct promela_expr *a, struct promela_expr *b);
+/* Returns false after reporting that the expression is too high. */
+bool promela_check_height(struct promela_parser *, const struct promela_expr *);
+/* Parses {[ expr ]} into e->a and e->arguments. */
+bool promela_parse_indices(struct promela_parser *, struct promela_expr *e);
+/* Checks that an array with an index has one for each dimension. */
+bool promela_check_indices(struct promela_parser *, const struct promela_expr *);
+
+/* ---- bound.c ---- */
+
+/* The caller keeps the entry until it pops it. */
+void promela_push_bound(struct promela_parser *, struct promela_bound *);
+void promela_pop_bound(struct promela_parser *);
+/* The bound name that the current token is, or NULL. */
+struct promela_bound *promela_find_bound(struct promela_parser *);
+/* Consumes that name, and returns what it stands for. */
+struct promela_expr *promela_take_bound(struct promela_parser *, struct promela_bound *);
+/* In a dry pass: a variable that stands for a value which is not known. */
+struct promela_expr *promela_unknown(struct promela_parser *, struct promela_position,
+                                     const char *name);
+/* Says that the expression, which must not be shared, stands for a form. Returns it. */
+struct promela_expr *promela_with_form(struct promela_parser *, struct promela_expr *,
+                                       enum ir_form_kind, const char *text);
+/* For the statement that has just been read: the values of the `any` and `each` around it that
+ * it uses, or that no statement has shown yet. NULL if there are none. */
+const char *promela_bound_values(struct promela_parser *);
+/* Called at the word of a binder or `let`, and at its end with the first one's result. */
+bool promela_begin_form(struct promela_parser *);
+void promela_end_form(struct promela_parser *, bool is_outermost);
+
+/* ---- binder.c, quantifier.c, let.c, family.c ---- */
+
+/* Returns false after reporting that Spin lacks `what`, if only plain Promela is allowed. */
+bool promela_allow_form(struct promela_parser *, const char *what);
+/* True if the current token is this word, and a binder follows. */
+bool promela_at_binder(struct promela_parser *, const char *word);
+
+/* One choice of values. The result of a dry one is to be dropped. */
+struct promela_copy {
+  bool is_dry;
+  const char *values;         /* "a = 1, b = 2" */
+  struct promela_expr *where; /* NULL if there is none, or it is constant */
+  const char *where_text;     /* only for statements */
+};
+
+struct promela_binder {
+  const char *word;
+  bool is_statement;
+  /* Parses what follows the binder. Returns false after an error. */
+  bool (*parse_body)(struct promela_parser *, const struct promela_copy *, void *context);
+  void *context;
+};
+
+/* Parses the word at the current token, its binder, and the body for each choice of values. An
+ * error abandons parsing, so that it is reported once. */
+bool promela_unroll(struct promela_parser *, const struct promela_binder *);
+
+bool promela_at_quantifier(struct promela_parser *, enum ir_form_kind *);
+struct promela_expr *promela_parse_quantifier(struct promela_parser *, enum ir_form_kind);
+void promela_parse_let(struct promela_parser *);
+struct promela_expr *promela_parse_let_call(struct promela_parser *, struct promela_let *);
+/* Appends the members of the family at the current token. */
+bool promela_parse_any(struct promela_parser *, struct promela_options *);
+/* Parses an `each` into a node fresh from promela_new_stmt(). */
+bool promela_parse_each(struct promela_parser *, struct promela_stmt *);
 
 /* ---- type.c ---- */
 

@@ -159,12 +159,8 @@ static struct promela_expr *parse_remote(struct promela_parser *p, struct promel
   const struct promela_parameter *replaces = p->token.replaces;
   promela_advance(p);
   struct promela_expr *inner = promela_new_expr(p, PROMELA_VARIABLE, position);
-  if (!is_label && promela_take(p, PROMELA_T_LBRACKET)) {
-    inner->a = promela_parse_expr(p);
-    if (inner->a == NULL || !promela_expect(p, PROMELA_T_RBRACKET, "after the index"))
-      return NULL;
-    inner->height = inner->a->height + 1;
-  }
+  if (!is_label && !promela_parse_indices(p, inner))
+    return NULL;
   struct promela_expr *e =
       promela_new_expr(p, is_label ? PROMELA_REMOTE_LABEL : PROMELA_REMOTE_VAR, begin);
   e->proctype = name->proctype;
@@ -196,12 +192,18 @@ static struct promela_expr *parse_poll(struct promela_parser *p, struct promela_
   return e;
 }
 
-/* An expression that begins with a name: an mtype constant, remote reference, variable or
- * poll. */
+/* An expression that begins with a name: a quantifier, call of a `let`, mtype constant, remote
+ * reference, variable or poll. */
 static struct promela_expr *parse_name(struct promela_parser *p) {
   const struct promela_position position = p->token.position;
   struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
-  if (name->symbol != NULL) {
+  enum ir_form_kind quantifier;
+  if (promela_at_quantifier(p, &quantifier))
+    return promela_parse_quantifier(p, quantifier);
+  const bool is_free = promela_find_bound(p) == NULL;
+  if (is_free && name->let != NULL)
+    return promela_parse_let_call(p, name->let);
+  if (is_free && name->symbol != NULL) {
     promela_advance(p);
     struct promela_expr *e = promela_number(p, name->symbol->value, position);
     e->symbol = name->symbol;
@@ -209,7 +211,7 @@ static struct promela_expr *parse_name(struct promela_parser *p) {
         (struct promela_type){.base = PROMELA_MTYPE, .bits = 8, .mtype = name->symbol->mtype};
     return e;
   }
-  if (name->proctype != NULL)
+  if (is_free && name->proctype != NULL)
     return parse_remote(p, name);
   if (name->binding == NULL && promela_peek(p)->kind == PROMELA_T_AT) {
     promela_error(p, position, "there is no proctype '%s' so far", name->text);
@@ -223,7 +225,7 @@ static struct promela_expr *parse_name(struct promela_parser *p) {
       promela_at(p, PROMELA_T_RECEIVE) || promela_at(p, PROMELA_T_RANDOM_RECEIVE);
   if (is_receive && promela_peek(p)->kind == PROMELA_T_LBRACKET)
     return parse_poll(p, e);
-  if (is_receive && e->type.base == PROMELA_CHAN) {
+  if (is_receive && e->type.base == PROMELA_CHAN && p->n_silent == 0) {
     p->receive_begin = begin;
     p->receive_sign = p->n_consumed;
   }
@@ -254,7 +256,7 @@ static struct promela_expr *parse_conditional(struct promela_parser *p,
 /* Whether `e` is an implication without parentheses around it. They would be part of its span,
  * which would then begin before its left operand. */
 static bool is_implication(const struct promela_expr *e) {
-  return e->kind == PROMELA_IMPLIES && e->span.begin == e->a->span.begin;
+  return e->kind == PROMELA_IMPLIES && e->form == NULL && e->span.begin == e->a->span.begin;
 }
 
 /* ( condition ) | ( expr -> expr : expr ). In a formula, the part before ':' is first parsed as

@@ -364,6 +364,8 @@ static void resolve_remote(struct promela_parser *p, const struct promela_fixup 
                        variable->name);
   else if (!variable->is_array && e->b->a != NULL)
     promela_soft_error(p, fixup->position, "'%s' is not an array", variable->name);
+  else if (variable->is_array)
+    promela_check_indices(p, e->b);
 }
 
 /* Where the proctype of a remote reference declares this name; without a source if nowhere. */
@@ -392,8 +394,20 @@ static void warn_of_replaced_name(struct promela_parser *p, const struct promela
         two);
 }
 
+/* A binder has taken the pids of the active instances. */
+static void check_range(struct promela_parser *p, const struct promela_fixup *fixup) {
+  const struct promela_proctype *proctype = fixup->name->proctype;
+  if (proctype != NULL && proctype->is_run &&
+      promela_soft_error(p, fixup->position,
+                         "'in' needs a proctype whose instances are all active, but '%s' is run",
+                         proctype->name))
+    promela_hint(p, "name the pids instead: (i : first .. last)");
+}
+
 void promela_resolve_fixups(struct promela_parser *p) {
   for (uint32_t i = 0; i < p->fixups.n; i++) {
+    if (p->fixups.at[i].expr == NULL)
+      continue;
     if (p->fixups.at[i].expr->kind == PROMELA_RUN)
       resolve_run(p, &p->fixups.at[i]);
     else
@@ -401,4 +415,7 @@ void promela_resolve_fixups(struct promela_parser *p) {
     if (p->fixups.at[i].replaces != NULL)
       warn_of_replaced_name(p, &p->fixups.at[i]);
   }
+  for (uint32_t i = 0; i < p->fixups.n; i++)
+    if (p->fixups.at[i].expr == NULL)
+      check_range(p, &p->fixups.at[i]);
 }

@@ -196,6 +196,20 @@ struct promela_text promela_show_part(struct promela_parser *p, uint32_t begin,
   return text;
 }
 
+/* The first call at this place, if it is under a binder. */
+static const struct ts_call *first_copy(struct promela_parser *p, struct span place,
+                                        const struct ts_call *call) {
+  const uint64_t where = (uintptr_t)place.source + ((uint64_t)place.begin << 32);
+  const uint64_t outer = call->outer == NULL ? 0 : (uintptr_t)call->outer->first;
+  if (p->bound == NULL)
+    return call;
+  if (pair_map_find(&p->copied_calls, where, outer) == PAIR_MAP_NONE) {
+    pair_map_add(p->tree, &p->copied_calls, where, outer, p->first_calls.n);
+    *ARENA_PUSH(p->tree, &p->first_calls) = call;
+  }
+  return p->first_calls.at[pair_map_find(&p->copied_calls, where, outer)];
+}
+
 /* The log ends with the arguments and the commas between them. */
 void promela_note_arguments(struct promela_parser *p, struct promela_call *call,
                             const struct promela_tokens *parameters,
@@ -217,5 +231,6 @@ void promela_note_arguments(struct promela_parser *p, struct promela_call *call,
         p, arena_printf(p->tree, "%s%s%s", i > 0 ? ", " : "", shown->argument[i], list));
   }
   shown->text = arena_printf(arena, "%s(%s)", call->name, list);
+  shown->first = first_copy(p, call->span, shown);
   call->shown = shown;
 }

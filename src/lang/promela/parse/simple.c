@@ -61,7 +61,9 @@ static bool parse_assert(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->kind = PROMELA_ASSERT;
   promela_advance(p);
   const uint32_t begin = p->log.n;
+  p->in_assertion = true;
   stmt->a = promela_parse_condition(p);
+  p->in_assertion = false;
   if (stmt->a != NULL)
     stmt->text = logged_inside(p, begin);
   return stmt->a != NULL;
@@ -135,6 +137,7 @@ static bool parse_c_code(struct promela_parser *p, struct promela_stmt *stmt) {
   p->model->uses_c_code = true;
   stmt->code = "c_code { … }";
   stmt->display.shown = "c_code";
+  stmt->values = promela_bound_values(p);
   return stmt->text != NULL;
 }
 
@@ -194,13 +197,27 @@ static bool fits_argument(enum promela_token_kind kind, uint32_t parentheses) {
   }
 }
 
+/* True if the current token of an argument opens or closes the body of a quantifier, of which
+ * *open are unclosed. Such a brace implies no semicolon. */
+static bool is_quantifier_brace(struct promela_parser *p, uint32_t *open) {
+  if (promela_at(p, PROMELA_T_LBRACE) && p->consumed == PROMELA_T_RPAREN) {
+    ++*open;
+    return true;
+  }
+  if (!promela_at(p, PROMELA_T_RBRACE) || *open == 0)
+    return false;
+  --*open;
+  p->last = p->last_token = PROMELA_T_RPAREN;
+  return true;
+}
+
 /* Reads ( argument {, argument} ) into token lists and stops at the closing parenthesis. *n
  * counts all arguments, but only `capacity` are stored. Line ends are dropped, since they could
  * imply semicolons in the inline's body. */
 static bool read_arguments(struct promela_parser *p, struct promela_tokens *list,
                            uint32_t capacity, uint32_t *n) {
   const struct promela_position begin = p->token.position;
-  uint32_t parentheses = 1;
+  uint32_t parentheses = 1, braces = 0;
   struct promela_tokens surplus = {0};
   *n = 0;
   promela_advance(p);
@@ -209,13 +226,14 @@ static bool read_arguments(struct promela_parser *p, struct promela_tokens *list
       promela_error(p, begin, "the arguments that begin here are never closed by ')'");
       return promela_stop(p);
     }
-    if (!fits_argument(p->token.kind, parentheses)) {
+    const bool is_brace = is_quantifier_brace(p, &braces);
+    if (!is_brace && !fits_argument(p->token.kind, parentheses)) {
       promela_unexpected(p, "an expression as the argument of an inline");
       return false;
     }
-    if (promela_at(p, PROMELA_T_LPAREN))
+    if (promela_at(p, PROMELA_T_LPAREN) || promela_at(p, PROMELA_T_LBRACE))
       parentheses++;
-    if (promela_at(p, PROMELA_T_RPAREN))
+    if (promela_at(p, PROMELA_T_RPAREN) || promela_at(p, PROMELA_T_RBRACE))
       parentheses--;
     const bool ends = parentheses == 0;
     struct promela_tokens *argument = *n < capacity ? &list[*n] : &surplus;
@@ -275,8 +293,8 @@ struct promela_stmt *promela_parse_call(struct promela_parser *p, struct promela
 
 /* The kinds from PID_VALUE to SCRATCH are _pid, _nr_pr, _last, _priority and _. */
 static bool is_lvalue(const struct promela_expr *e) {
-  return e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD ||
-         (e->kind >= PROMELA_PID_VALUE && e->kind <= PROMELA_SCRATCH);
+  return e->form == NULL && (e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD ||
+                             (e->kind >= PROMELA_PID_VALUE && e->kind <= PROMELA_SCRATCH));
 }
 
 static bool check_target(struct promela_parser *p, const struct promela_expr *target) {
@@ -352,6 +370,9 @@ static bool parse_expression(struct promela_parser *p, struct promela_stmt *stmt
   if (at_lvalue_operator(p)) {
     if (is_lvalue(e))
       return parse_after_lvalue(p, stmt, e);
+    if (e->is_bound || e->form != NULL)
+      return promela_error(p, promela_position_of(e), "this names a value, not a variable"),
+             false;
     if (!promela_error(p, p->token.position, "'%s' cannot be applied to this expression",
                        promela_token_name(p->token.kind)))
       return false;

@@ -2,7 +2,8 @@
  *
  *   sequence  step {separator {separator} step} [separator]
  *   step      declaration | (xr | xs) lvalue {, lvalue} | stmt [unless stmt]
- *   stmt      NAME : [stmt] | if … | do … | for … | atomic … | d_step … | { … } | simple
+ *   stmt      NAME : [stmt] | if … | do … | for … | each … | atomic … | d_step … | { … }
+ *           | simple
  *
  * A separator is ; or ->. Simple statements are in simple.c.
  */
@@ -68,6 +69,13 @@ static bool check_collection(struct promela_parser *p, const struct promela_stmt
       return false;
     }
     return true;
+  }
+  if (collection->variable->n_dimensions > 1) {
+    if (promela_error(p, promela_position_of(collection), "'%s' has several dimensions",
+                      collection->variable->name))
+      promela_hint(p, "name the range of one: for (i : 0 .. %u)",
+                   collection->variable->extent[0] - 1);
+    return false;
   }
   if (!collection->variable->is_array || collection->a != NULL) {
     promela_error(p, promela_position_of(collection), "'%s' is neither an array nor a channel",
@@ -186,6 +194,7 @@ static bool promela_parse_for(struct promela_parser *p, struct promela_stmt *stm
     promela_advance(p);
   struct promela_stmt *outer = p->loop;
   p->loop = stmt;
+  p->is_at_guard = false;
   stmt->body = p->grammar->block(p, "before the body of 'for'");
   p->loop = outer;
   return stmt->body != NULL;
@@ -198,7 +207,7 @@ static bool promela_parse_select(struct promela_parser *p, struct promela_stmt *
   if (!parse_head(p, stmt))
     return false;
   promela_end_stmt(p, stmt);
-  if (promela_fold(stmt->a, &low) && promela_fold(stmt->b, &high) && low > high) {
+  if (p->n_dry == 0 && promela_fold(stmt->a, &low) && promela_fold(stmt->b, &high) && low > high) {
     promela_error(p, promela_position_of(stmt->a), "there is no value from %d to %d", low,
                   high);
     return false;
@@ -266,7 +275,7 @@ static bool check_else(struct promela_parser *p, const struct promela_stmt *stmt
   return true;
 }
 
-/* option: :: sequence */
+/* option: :: sequence, or a family of them (family.c) */
 static bool parse_options(struct promela_parser *p, struct promela_stmt *stmt,
                           enum promela_token_kind close) {
   const char *word = close == PROMELA_T_FI ? "if" : "do";
@@ -275,6 +284,12 @@ static bool parse_options(struct promela_parser *p, struct promela_stmt *stmt,
     return promela_stop(p);
   }
   while (promela_take(p, PROMELA_T_OPTION)) {
+    p->is_at_guard = true;
+    if (promela_at_binder(p, "any")) {
+      if (!promela_parse_any(p, &stmt->options))
+        return false;
+      continue;
+    }
     struct promela_sequence *option = promela_parse_sequence(p);
     if (option == NULL)
       return false;
@@ -325,6 +340,7 @@ static bool parse_d_step(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->loop = loop;
   if (outer == NULL) {
     p->d_step = stmt;
+    p->is_at_guard = true;
     p->loop = NULL;
   }
   promela_advance(p);
@@ -370,7 +386,8 @@ static bool parse_kind(struct promela_parser *p, struct promela_stmt *stmt) {
   case PROMELA_T_LBRACE:
     return parse_braces(p, stmt);
   default:
-    return promela_parse_simple(p, stmt);
+    return promela_at_binder(p, "each") ? promela_parse_each(p, stmt)
+                                        : promela_parse_simple(p, stmt);
   }
 }
 
@@ -390,10 +407,21 @@ struct pending_labels {
   uint32_t n, capacity;
 };
 
+/* Each copy under a binder would have a label or variable of its own. */
+static bool check_unbound(struct promela_parser *p, const char *what) {
+  if (p->bound == NULL)
+    return true;
+  if (promela_error(p, p->token.position, "%s cannot stand under 'any' or 'each'", what))
+    promela_hint(p, "put it in front of the selection or the 'each'");
+  return promela_stop(p);
+}
+
 /* labels: {NAME :} */
 static bool parse_labels(struct promela_parser *p, struct pending_labels *labels) {
   while (at_label(p)) {
     struct promela_position position;
+    if (!check_unbound(p, "a label"))
+      return false;
     struct promela_name *name = promela_new_name(p, "a label", &position);
     if (name == NULL)
       return false;
@@ -451,6 +479,7 @@ static struct promela_stmt *parse_stmt(struct promela_parser *p) {
   }
   p->depth--;
   p->has_statements = true;
+  p->is_at_guard &= ok && stmt->kind == PROMELA_BLOCK && stmt->body->n == 0;
   for (uint32_t i = 0; ok && i < labels.n; i++) {
     struct promela_label *label =
         promela_declare_label(p, labels.at[i].name, labels.at[i].position, stmt);
@@ -473,6 +502,7 @@ static struct promela_stmt *parse_escape(struct promela_parser *p, struct promel
     return NULL;
   }
   const struct promela_position begin = p->token.position;
+  p->is_at_guard = true;
   struct promela_stmt *escape = parse_stmt(p);
   if (escape == NULL)
     return NULL;
@@ -525,9 +555,9 @@ static struct promela_stmt *parse_declare(struct promela_parser *p) {
 static struct promela_stmt *parse_step(struct promela_parser *p) {
   p->log.n = 0;
   if (promela_at_declaration(p))
-    return parse_declare(p);
+    return check_unbound(p, "a declaration") ? parse_declare(p) : NULL;
   if (promela_at(p, PROMELA_T_XR) || promela_at(p, PROMELA_T_XS))
-    return parse_exclusive(p);
+    return check_unbound(p, "a declaration") ? parse_exclusive(p) : NULL;
   struct promela_stmt *stmt = parse_stmt(p);
   if (stmt != NULL && promela_at(p, PROMELA_T_UNLESS))
     stmt = parse_escape(p, stmt);

@@ -37,7 +37,7 @@ void promela_warn_of_empty_range(struct promela_parser *p, const struct promela_
   int32_t first, last;
   if (stmt->kind != PROMELA_FOR || !promela_fold(stmt->a, &first) ||
       !promela_fold(stmt->b, &last) || first <= last ||
-      (first - 1 == last && stmt->has_arguments) || !is_new(p, stmt->span, UINT32_MAX))
+      (first - 1 == last && (stmt->has_arguments || stmt->values != NULL)) || !is_new(p, stmt->span, UINT32_MAX))
     return;
   diag_warning(p->diag, stmt->span, "this loop never runs: the range from %d to %d is empty",
                first, last);
@@ -89,9 +89,13 @@ static bool is_equality(const struct promela_expr *e) {
 
 /* `a == b == c` is meant as written if c is a truth value and the others are too. */
 static bool is_chain(const struct promela_expr *e) {
-  if (e->a->parenthesised)
+  if (e->a->parenthesised || e->a->form != NULL)
     return false;
   return is_order(e) ? is_order(e->a) : is_equality(e->a) && e->b->type.base != PROMELA_BIT;
+}
+
+static bool differs_by_copy(const struct promela_expr *e) {
+  return e != NULL && (e->is_bound || differs_by_copy(e->a) || differs_by_copy(e->b));
 }
 
 static bool is_in_property(const struct promela_parser *p) {
@@ -103,6 +107,8 @@ static bool is_in_property(const struct promela_parser *p) {
  * value that cannot occur is reported. */
 void promela_warn_of_constant(struct promela_parser *p, const struct promela_expr *e) {
   struct comparison c = {.span = e->span, .op = promela_operator(e)};
+  if (e->is_joint)
+    return;
   if (is_chain(e) && is_new(p, e->span, COMPARISON)) {
     comparison_warn_chain(p->diag, e->span, "&&");
     is_new(p, e->a->span, COMPARISON); /* its first link needs no warning of its own */
@@ -112,7 +118,7 @@ void promela_warn_of_constant(struct promela_parser *p, const struct promela_exp
   const struct promela_expr *number = c.is_constant_first ? e->a : e->b;
   const struct promela_variable *v =
       variable_of(other->kind == PROMELA_REMOTE_VAR && other->b != NULL ? other->b : other);
-  if (v == NULL || number->symbol != NULL || !promela_fold(number, &c.constant) ||
+  if (v == NULL || number->symbol != NULL || differs_by_copy(number) || other->is_bound || !promela_fold(number, &c.constant) ||
       !(is_equality(e) || is_in_property(p)))
     return;
   c.variable = v->name;

@@ -131,7 +131,18 @@ static bool parse_message_type(struct promela_parser *p, struct promela_channel 
   return true;
 }
 
-/* channel: [ constant ] of { field {, field} } */
+static bool parse_unordered(struct promela_parser *p, const struct promela_channel *channel) {
+  if (!promela_allow_form(p, "unordered channels"))
+    return false;
+  if (channel->capacity == 0) {
+    promela_error(p, p->token.position, "a rendezvous channel holds no messages to reorder");
+    return false;
+  }
+  promela_advance(p);
+  return true;
+}
+
+/* channel: [ constant ] [unordered] of { field {, field} } */
 struct promela_channel *promela_parse_channel(struct promela_parser *p) {
   const struct promela_position begin = p->token.position;
   struct promela_channel *channel = ARENA_NEW(p->arena, struct promela_channel);
@@ -147,6 +158,9 @@ struct promela_channel *promela_parse_channel(struct promela_parser *p) {
   }
   channel->capacity = (uint32_t)capacity;
   p->model->has_long_channel |= capacity > UINT8_MAX;
+  channel->is_unordered = promela_at_word(p, "unordered");
+  if (channel->is_unordered && !parse_unordered(p, channel))
+    return NULL;
   if (!promela_expect(p, PROMELA_T_OF, "after the capacity of the channel") ||
       !promela_expect(p, PROMELA_T_LBRACE, "before the types of the messages"))
     return NULL;

@@ -4,6 +4,8 @@
  * of the parameters. Semicolons are implied by Spin's rules: after `}` and `else`, and inside a
  * body (`in_sequence`) at the end of a line whose last token can end a statement. A separator
  * before another separator or before `}` is dropped.
+ *
+ * The parser unrolls a binder by rewinding the stream to a mark.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -32,6 +34,61 @@ static void leave_frame(struct promela_parser *p) {
   struct promela_frame *top = &p->frames.at[--p->frames.n];
   if (top->inline_def != NULL)
     top->inline_def->is_busy = false;
+}
+
+struct promela_mark promela_mark(struct promela_parser *p) {
+  struct promela_frame *frame = ARENA_ARRAY(p->tree, p->frames.n, struct promela_frame);
+  memcpy(frame, p->frames.at, p->frames.n * sizeof *frame);
+  return (struct promela_mark){.frame = frame,
+                               .n_frames = p->frames.n,
+                               .parentheses = p->parentheses,
+                               .n_logged = p->log.n,
+                               .token = p->token,
+                               .held = p->held,
+                               .ahead = p->ahead,
+                               .has_held = p->has_held,
+                               .has_ahead = p->has_ahead,
+                               .last = p->last,
+                               .last_token = p->last_token,
+                               .consumed = p->consumed,
+                               .last_span = p->last_span,
+                               .last_in_text = p->last_in_text,
+                               .last_place = p->last_place};
+}
+
+void promela_rewind(struct promela_parser *p, const struct promela_mark *mark) {
+  if (p->stopped)
+    return;
+  while (p->frames.n > 0)
+    leave_frame(p);
+  for (uint32_t i = 0; i < mark->n_frames; i++) {
+    *ARENA_PUSH(p->arena, &p->frames) = mark->frame[i];
+    if (mark->frame[i].inline_def != NULL)
+      mark->frame[i].inline_def->is_busy = true;
+  }
+  p->parentheses = mark->parentheses;
+  p->token = mark->token;
+  p->held = mark->held;
+  p->ahead = mark->ahead;
+  p->has_held = mark->has_held;
+  p->has_ahead = mark->has_ahead;
+  p->last = mark->last;
+  p->last_token = mark->last_token;
+  p->consumed = mark->consumed;
+  p->last_span = mark->last_span;
+  p->last_in_text = mark->last_in_text;
+  p->last_place = mark->last_place;
+}
+
+bool promela_refuse_size(struct promela_parser *p) {
+  if (p->form.text == NULL)
+    promela_error(p, p->token.position, "inlines expand to more than %u tokens",
+                  PROMELA_MAX_TOKENS);
+  else if (promela_error(p, p->form.position,
+                         "this '%.*s' unrolls the model to more than %u tokens",
+                         (int)p->form.length, p->form.text, PROMELA_MAX_TOKENS))
+    promela_hint(p, "the sizes of nested ranges multiply: make them smaller, or use a loop");
+  return promela_stop(p);
 }
 
 /* The argument that replaces a name in an inline's body, or NULL. */
@@ -115,9 +172,8 @@ static struct promela_token read_token(struct promela_parser *p) {
     /* Inlines that each call the next one twice grow exponentially, so a limit on the depth is
      * not enough. */
     if (++p->n_read > PROMELA_MAX_TOKENS) {
-      promela_error(p, token.position, "inlines expand to more than %u tokens",
-                    PROMELA_MAX_TOKENS);
-      promela_stop(p);
+      p->token = token;
+      promela_refuse_size(p);
       break;
     }
     if (token.kind == PROMELA_T_STAR && top->at < top->end && !top->at->space &&
@@ -307,9 +363,9 @@ void promela_advance(struct promela_parser *p) {
       p->before_log = p->last_place;
     if (!p->token.implied)
       p->last_place = promela_place(&p->token);
-    if (p->observe != NULL)
+    if (p->observe != NULL && p->n_silent == 0)
       p->observe(p);
-    p->n_consumed++;
+    p->n_consumed += p->n_silent == 0 ? 1 : 0;
     *ARENA_PUSH(p->arena, &p->log) = p->token;
   }
   if (p->has_ahead) {
@@ -353,6 +409,25 @@ bool promela_enter_inline(struct promela_parser *p, struct promela_inline *in,
   return true;
 }
 
+/* Replaces the name of a binder in embedded C by its value, unless it is a member there. */
+static struct promela_token with_value(struct promela_parser *p, struct promela_token token,
+                                       const struct promela_tokens *before) {
+  const enum promela_token_kind last =
+      before->n > 0 ? before->at[before->n - 1].kind : PROMELA_T_END;
+  if (last == PROMELA_T_DOT || last == PROMELA_T_ARROW)
+    return token;
+  for (struct promela_bound *b = p->bound; b != NULL && b->let_depth == p->let_depth;
+       b = b->previous)
+    if (promela_token_is(&token, b->name->text)) {
+      if (b->is_parameter)
+        promela_error(p, token.position, "embedded C cannot use the parameter of a 'let'");
+      token.text = arena_printf(p->tree, "(%d)", (int)b->number);
+      token.length = (uint32_t)strlen(token.text);
+      break;
+    }
+  return token;
+}
+
 /* Collects the tokens up to the bracket that matches the one just read. Returns false after an
  * error. */
 static bool collect(struct promela_parser *p, enum promela_token_kind open,
@@ -372,7 +447,7 @@ static bool collect(struct promela_parser *p, enum promela_token_kind open,
       depth--;
     if (depth == 0)
       return true;
-    *ARENA_PUSH(p->arena, out) = token;
+    *ARENA_PUSH(p->arena, out) = with_value(p, token, out);
   }
 }
 

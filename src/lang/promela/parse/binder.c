@@ -1,0 +1,297 @@
+/* binder.c - parses a binder, and reads the text that follows it once for each of its values.
+ *
+ *   binder  ( range {, range} [where condition] )
+ *   range   NAME : expr .. expr | NAME in PROCTYPE
+ *
+ * A *dry* pass comes first, in which the names have no values. It finds the end of the body,
+ * and reports the errors of a body that no value reaches. The stream is then rewound for each
+ * value. Binders within a dry pass get only their own, so reading stays linear in the result.
+ */
+#include "lang/promela/parse/parser.h"
+
+/* ---- recognising a binder ---- */
+
+bool promela_allow_form(struct promela_parser *p, const char *what) {
+  if (!p->model->is_plain)
+    return true;
+  if (promela_error(p, p->token.position, "Spin has no %s", what))
+    promela_hint(p, "cairn expand writes this model in plain Promela");
+  return promela_stop(p);
+}
+
+/* Consumes tokens up to a `..` outside further brackets. False if there is none. */
+static bool finds_dots(struct promela_parser *p) {
+  for (uint32_t depth = 0; !promela_at(p, PROMELA_T_END); promela_advance(p)) {
+    if (promela_at(p, PROMELA_T_DOTS) && depth == 0)
+      return true;
+    if (promela_at(p, PROMELA_T_LPAREN))
+      depth++;
+    if (promela_at(p, PROMELA_T_RPAREN) && depth-- == 0)
+      return false;
+  }
+  return false;
+}
+
+bool promela_at_binder(struct promela_parser *p, const char *word) {
+  if (!promela_at_word(p, word) || promela_peek(p)->kind != PROMELA_T_LPAREN ||
+      promela_intern_text(p, word)->inline_def != NULL)
+    return false;
+  const struct promela_mark start = promela_mark(p);
+  p->n_silent++;
+  promela_advance(p);
+  promela_advance(p);
+  const bool is_binder =
+      promela_take(p, PROMELA_T_NAME) &&
+      (promela_at_word(p, "in") || (promela_take(p, PROMELA_T_COLON) && finds_dots(p)));
+  p->n_silent--;
+  promela_rewind(p, &start);
+  p->log.n = start.n_logged;
+  return is_binder;
+}
+
+/* ---- ranges ---- */
+
+struct range {
+  int64_t first, last;
+  bool is_fixed; /* it is the same wherever this text is read */
+};
+
+static bool parse_bound(struct promela_parser *p, int64_t *bound) {
+  const struct promela_expr *e = promela_parse_expr(p);
+  int32_t value = 0;
+  if (e == NULL)
+    return false;
+  if (p->n_dry == 0 && !promela_evaluate(e, PROMELA_NO_PID, &value)) {
+    if (promela_error(p, promela_position_of(e), "the end of a range must be a constant"))
+      promela_hint(p, "name the largest range, and restrict it: (i : 0 .. N-1 where i < n)");
+    return false;
+  }
+  *bound = value;
+  return true;
+}
+
+/* Adds the processes that the unit at `t` starts with to *n. Returns the name of its proctype,
+ * or NULL. */
+static const struct promela_token *count_active(struct promela_parser *p,
+                                                const struct promela_token *t, int32_t *n) {
+  const struct promela_token *end = p->text.at + p->text.n - 1;
+  int32_t own = 1;
+  if (promela_token_is(t, "init") &&
+      (t[1].kind == PROMELA_T_LBRACE || promela_token_is(t + 1, "priority")))
+    ++*n;
+  if (!promela_token_is(t, "active"))
+    return NULL;
+  const struct promela_token *word = t + 1;
+  while (word < end && word->kind != PROMELA_T_SEMICOLON &&
+         !promela_token_is(word, "proctype") && !promela_token_is(word, "D_proctype"))
+    word++;
+  if (word == end || word->kind == PROMELA_T_SEMICOLON)
+    return NULL;
+  if (t[1].kind == PROMELA_T_LBRACKET) {
+    const struct promela_mark back = promela_mark(p);
+    bool is_name;
+    p->n_silent++;
+    promela_read_tokens(p, t + 2, word);
+    promela_parse_const(p, "the number of processes", &own, &is_name);
+    p->n_silent--;
+    promela_rewind(p, &back);
+    p->log.n = back.n_logged;
+  }
+  *n += MIN_OF(MAX_OF(own, 0), 255);
+  return word + 1;
+}
+
+/* The pids of a proctype that is declared further down, from the heads of the units. */
+static bool find_later_pids(struct promela_parser *p, struct promela_name *name) {
+  int32_t n = 0;
+  for (uint32_t i = 0; i + 1 < p->text.n && !p->panic && !name->has_pids; i++) {
+    name->first_pid = n;
+    const struct promela_token *declared = count_active(p, &p->text.at[i], &n);
+    name->n_pids = n - name->first_pid;
+    name->has_pids = declared != NULL && promela_token_is(declared, name->text);
+  }
+  return name->has_pids;
+}
+
+/* in PROCTYPE. Whether some `run` starts it too is known only at the end (resolve.c). */
+static bool parse_pids(struct promela_parser *p, struct range *range) {
+  promela_advance(p);
+  if (!promela_at(p, PROMELA_T_NAME))
+    return promela_unexpected(p, "the name of a proctype after 'in'");
+  struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
+  if (name->proctype != NULL && !name->has_pids) {
+    name->first_pid = 0;
+    for (uint32_t i = 0; i < name->proctype->index; i++)
+      name->first_pid += (int32_t)p->model->proctypes.at[i]->n_active;
+    name->n_pids = (int32_t)name->proctype->n_active;
+    name->has_pids = true;
+  }
+  if (!name->has_pids && !find_later_pids(p, name)) {
+    if (promela_error(p, p->token.position, "there is no active proctype '%s'", name->text))
+      promela_hint(p, "'in' gives the pids of a proctype; other values are written "
+                      "(i : first .. last)");
+    return false;
+  }
+  if (!name->is_range)
+    *ARENA_PUSH(p->arena, &p->fixups) = (struct promela_fixup){NULL, name, p->token.position, NULL};
+  name->is_range = true;
+  *range = (struct range){name->first_pid, name->first_pid + name->n_pids - 1, true};
+  promela_advance(p);
+  return true;
+}
+
+/* The range after its name. */
+static bool parse_range(struct promela_parser *p, struct range *range) {
+  const uint32_t n_uses = p->n_bound_uses, begin = p->log.n;
+  if (promela_at_word(p, "in"))
+    return parse_pids(p, range);
+  if (!promela_expect(p, PROMELA_T_COLON, "and a range, or 'in' and a proctype") ||
+      !parse_bound(p, &range->first) ||
+      !promela_expect(p, PROMELA_T_DOTS, "between the ends of the range") ||
+      !parse_bound(p, &range->last))
+    return false;
+  range->is_fixed = p->n_bound_uses == n_uses;
+  for (uint32_t i = begin; i < p->log.n; i++)
+    range->is_fixed &= p->log.at[i].replaces == NULL;
+  return true;
+}
+
+/* ---- names ---- */
+
+/* What the name at the current token would hide, or NULL. The names of an inline's caller do
+ * not count, since an argument keeps its meaning. */
+static const char *hidden_meaning(struct promela_parser *p, const struct promela_name *name) {
+  const struct promela_call *call = p->token.position.call;
+  const struct promela_bound *bound = promela_find_bound(p);
+  if (p->token.replaces != NULL)
+    return "a parameter of this inline";
+  if (bound != NULL && bound->call == call)
+    return bound->is_parameter ? "a parameter of this let" : "the name of an enclosing binder";
+  for (const struct promela_binding *b = name->binding; b != NULL; b = b->shadowed)
+    if (!b->is_placeholder && (b->depth == 0 || b->variable->call == call))
+      return "a variable";
+  return promela_other_meaning(name);
+}
+
+/* Consumes the name of a range. Those in a `let` are checked where it is defined. */
+static struct promela_name *parse_name(struct promela_parser *p) {
+  if (!promela_at(p, PROMELA_T_NAME)) {
+    promela_unexpected(p, "a name and its range");
+    return NULL;
+  }
+  struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
+  const char *hidden = p->let != NULL && p->let->is_checked ? NULL : hidden_meaning(p, name);
+  if (hidden == NULL && promela_is_predefined(name->text))
+    hidden = "declared by the language";
+  if (hidden != NULL) {
+    if (promela_error(p, p->token.position, "'%s' is already %s", name->text, hidden))
+      promela_hint(p, "a binder declares a name of its own: choose another one");
+    return NULL;
+  }
+  promela_advance(p);
+  return name;
+}
+
+/* ---- unrolling ---- */
+
+struct unrolling {
+  const struct promela_binder *binder;
+  const struct promela_bound *outer; /* the innermost name that is bound outside it */
+  uint32_t n_logged;                 /* the log keeps this length between copies */
+};
+
+static const char *join_values(struct promela_parser *p, const struct promela_bound *bound,
+                               const struct promela_bound *outer) {
+  const char *before = bound->previous == outer ? "" : join_values(p, bound->previous, outer);
+  return arena_printf(p->tree, "%s%s%s = %d", before, *before == '\0' ? "" : ", ",
+                      bound->name->text, (int)bound->number);
+}
+
+/* [where condition] ) body. A value that a constant `where` excludes has no body. */
+static bool parse_copy(struct promela_parser *p, const struct unrolling *u) {
+  struct promela_copy copy = {.is_dry = p->n_dry > 0};
+  int32_t value;
+  if (promela_at_word(p, "where")) {
+    promela_advance(p);
+    const uint32_t begin = p->log.n;
+    copy.where = promela_parse_condition(p);
+    if (copy.where == NULL)
+      return false;
+    if (!copy.is_dry && promela_evaluate(copy.where, PROMELA_NO_PID, &value)) {
+      if (value == 0)
+        return true;
+      copy.where = NULL;
+    } else if (u->binder->is_statement) {
+      copy.where_text = promela_show_part(p, begin, NULL).shown;
+    }
+  }
+  if (!promela_expect(p, PROMELA_T_RPAREN, "after the ranges"))
+    return false;
+  copy.values = copy.is_dry ? "" : join_values(p, p->bound, u->outer);
+  return u->binder->parse_body(p, &copy, u->binder->context);
+}
+
+static void warn_if_empty(struct promela_parser *p, struct span span, struct range range) {
+  if (range.first <= range.last || !range.is_fixed || p->n_dry > 0 || p->model->no_suspects)
+    return;
+  diag_warning(p->diag, span, "this range has no values: it is %lld .. %lld",
+               (long long)range.first, (long long)range.last);
+}
+
+/* Parses the ranges from the current one on, and then the body, for all their values. */
+static bool parse_ranges(struct promela_parser *p, const struct unrolling *u) {
+  const struct promela_position begin = p->token.position;
+  struct range range = {0};
+  struct promela_name *name = parse_name(p);
+  if (name == NULL || !parse_range(p, &range) || !promela_nest(p))
+    return false;
+  warn_if_empty(p, promela_span_from(p, begin), range);
+  if (p->n_dry > 0)
+    range.last = range.first;
+  else if (range.last - range.first >= PROMELA_MAX_TOKENS)
+    return promela_refuse_size(p);
+  struct promela_bound bound = {.name = name,
+                                .call = begin.call,
+                                .has_value = p->n_dry == 0,
+                                .is_of_statement = u->binder->is_statement};
+  const struct promela_mark after = promela_mark(p);
+  bool ok = true;
+  promela_push_bound(p, &bound);
+  for (int64_t value = range.first; ok && value <= range.last; value++) {
+    bound.number = (int32_t)value;
+    bound.is_wanted = true;
+    promela_rewind(p, &after);
+    if (p->n_dry == 0)
+      p->log.n = MIN_OF(p->log.n, u->n_logged);
+    ok = (promela_take(p, PROMELA_T_COMMA) ? parse_ranges(p, u) : parse_copy(p, u)) && !p->panic;
+  }
+  promela_pop_bound(p);
+  p->depth--;
+  return ok;
+}
+
+bool promela_unroll(struct promela_parser *p, const struct promela_binder *binder) {
+  struct unrolling u = {.binder = binder, .outer = p->bound};
+  const uint32_t n_errors = diag_errors(p->diag);
+  const bool is_outermost = promela_begin_form(p);
+  if (!promela_allow_form(p, arena_printf(p->tree, "'%s'", binder->word)))
+    return false;
+  promela_advance(p);
+  promela_advance(p);
+  const struct promela_mark start = promela_mark(p);
+  p->n_dry++;
+  bool ok = parse_ranges(p, &u) && diag_errors(p->diag) == n_errors;
+  p->n_dry--;
+  if (ok && p->n_dry == 0) {
+    const struct promela_mark end = promela_mark(p);
+    u.n_logged = p->log.n;
+    promela_rewind(p, &start);
+    p->n_silent += binder->is_statement ? 0 : 1;
+    ok = parse_ranges(p, &u) && diag_errors(p->diag) == n_errors;
+    p->n_silent -= binder->is_statement ? 0 : 1;
+    promela_rewind(p, &end);
+    p->log.n = MIN_OF(p->log.n, u.n_logged);
+  }
+  promela_end_form(p, is_outermost);
+  return ok || promela_stop(p);
+}

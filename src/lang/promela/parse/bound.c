@@ -1,0 +1,111 @@
+/* bound.c - the names that binders and the parameters of `let` bind, and their uses.
+ *
+ * They are kept apart from variables, and are looked up first. A name is visible in the text of
+ * its own call of an inline, and of the calls within that, but never in an argument from
+ * outside. The body of a `let` sees only its own.
+ */
+#include "lang/promela/parse/parser.h"
+
+#include <assert.h>
+
+void promela_push_bound(struct promela_parser *p, struct promela_bound *bound) {
+  bound->previous = p->bound;
+  bound->shadowed = bound->name->bound;
+  bound->let_depth = p->let_depth;
+  p->bound = bound->name->bound = bound;
+}
+
+void promela_pop_bound(struct promela_parser *p) {
+  struct promela_bound *bound = p->bound;
+  assert(bound->name->bound == bound);
+  bound->name->bound = bound->shadowed;
+  p->bound = bound->previous;
+}
+
+struct promela_bound *promela_find_bound(struct promela_parser *p) {
+  if (p->bound == NULL || !promela_at(p, PROMELA_T_NAME))
+    return NULL;
+  struct promela_bound *b = promela_intern(p, p->token.text, p->token.length)->bound;
+  while (b != NULL && !promela_is_within(p->token.position.call, b->call))
+    b = b->shadowed;
+  return b != NULL && b->let_depth == p->let_depth ? b : NULL;
+}
+
+/* A remote reference is resolved later, and so must its copy be. */
+static struct promela_expr *copy_of(struct promela_parser *p, const struct promela_expr *e) {
+  struct promela_expr *copy = ARENA_NEW(p->tree, struct promela_expr);
+  const bool is_remote = e->kind == PROMELA_REMOTE_LABEL || e->kind == PROMELA_REMOTE_VAR;
+  *copy = *e;
+  for (uint32_t i = p->fixups.n; is_remote && i-- > 0;)
+    if (p->fixups.at[i].expr == e) {
+      struct promela_fixup fixup = p->fixups.at[i];
+      fixup.expr = copy;
+      *ARENA_PUSH(p->arena, &p->fixups) = fixup;
+      break;
+    }
+  return copy;
+}
+
+struct promela_expr *promela_unknown(struct promela_parser *p, struct promela_position position,
+                                     const char *name) {
+  struct promela_expr *e = promela_new_expr(p, PROMELA_VARIABLE, position);
+  e->variable = ARENA_NEW(p->tree, struct promela_variable);
+  *e->variable =
+      (struct promela_variable){.name = name, .span = e->span, .type = e->type, .length = 1};
+  return e;
+}
+
+struct promela_expr *promela_with_form(struct promela_parser *p, struct promela_expr *e,
+                                       enum ir_form_kind kind, const char *text) {
+  struct promela_form *form = ARENA_NEW(p->tree, struct promela_form);
+  *form = (struct promela_form){kind, text, e->form};
+  e->form = form;
+  e->is_unrolled = true;
+  if (kind != IR_COPY)
+    e->is_joint = e->is_bound = e->is_in_macro = false;
+  return e;
+}
+
+struct promela_expr *promela_take_bound(struct promela_parser *p, struct promela_bound *bound) {
+  const struct promela_position position = p->token.position;
+  struct promela_expr *e;
+  promela_advance(p);
+  p->n_bound_uses++;
+  bound->is_wanted = true;
+  if (!bound->has_value) {
+    e = promela_unknown(p, position, bound->name->text);
+  } else if (bound->is_parameter) {
+    e = copy_of(p, bound->argument);
+    e->span = position.span;
+    e->parenthesised = true;
+    p->n_read += bound->n_tokens;
+  } else {
+    e = promela_new_expr(p, PROMELA_CONST, position);
+    e->value = bound->number;
+  }
+  e->is_bound = e->is_unrolled = true;
+  return e;
+}
+
+const char *promela_bound_values(struct promela_parser *p) {
+  const char *text = NULL;
+  for (struct promela_bound *b = p->bound; b != NULL; b = b->previous) {
+    if (b->is_of_statement && b->has_value && b->is_wanted)
+      text = arena_printf(p->tree, "%s = %d%s%s", b->name->text, (int)b->number,
+                          text == NULL ? "" : ", ", text == NULL ? "" : text);
+    b->is_wanted = false;
+  }
+  return text;
+}
+
+bool promela_begin_form(struct promela_parser *p) {
+  const bool is_outermost = p->form.text == NULL;
+  if (is_outermost)
+    p->form = p->token;
+  return is_outermost;
+}
+
+void promela_end_form(struct promela_parser *p, bool is_outermost) {
+  if (is_outermost)
+    p->form.text = NULL;
+}

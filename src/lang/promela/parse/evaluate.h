@@ -1,0 +1,13 @@
+/* evaluate.h - the value of a constant Promela expression. */
+#ifndef CAIRN_LANG_PROMELA_PARSE_EVALUATE_H
+#define CAIRN_LANG_PROMELA_PARSE_EVALUATE_H
+
+#include "lang/promela/parse/ast_expr.h"
+
+enum { PROMELA_NO_PID = -1 };
+
+/* Evaluates an expression in which _pid is `pid`, unless that is PROMELA_NO_PID. False if that
+ * needs anything else of the state, or is a model error. */
+bool promela_evaluate(const struct promela_expr *, int32_t pid, int32_t *value);
+
+#endif

@@ -1,0 +1,216 @@
+/* let.c - Promela's definitions, and their calls.
+ *
+ *   let   let NAME [( NAME {, NAME} )] = condition ;
+ *   call  NAME [( argument {, argument} )]
+ *
+ * A definition keeps its tokens. A call reads them again, with each parameter bound to the tree
+ * of its argument, since a range may depend on it. The definition itself is read once without
+ * values, as a formula, which allows the most.
+ */
+#include "lang/promela/parse/parser.h"
+
+#include "lang/promela/parse/expr_text.h"
+
+#include <string.h>
+
+/* Parses the body at the current token. Its parameters are given the names of the `let`. */
+static struct promela_expr *parse_body(struct promela_parser *p, const struct promela_let *let,
+                                       struct promela_bound *parameter) {
+  const struct promela_let *outer = p->let;
+  const bool allows_struct = p->allow_struct;
+  p->let = let;
+  p->let_depth++;
+  p->allow_struct = false;
+  for (uint32_t i = 0; i < let->parameters.n; i++) {
+    parameter[i].name =
+        promela_intern(p, let->parameters.at[i].text, let->parameters.at[i].length);
+    parameter[i].is_parameter = true;
+    promela_push_bound(p, &parameter[i]);
+  }
+  struct promela_expr *e = promela_parse_condition(p);
+  for (uint32_t i = 0; i < let->parameters.n; i++)
+    promela_pop_bound(p);
+  p->allow_struct = allows_struct;
+  p->let_depth--;
+  p->let = outer;
+  return e;
+}
+
+/* ---- definitions ---- */
+
+/* The command line may call a `let` after the model's tokens are freed. */
+static void keep_token(struct promela_parser *p, struct promela_tokens *list,
+                       struct promela_token token) {
+  token.text = arena_text(p->tree, token.text, token.length);
+  *ARENA_PUSH(p->tree, list) = token;
+}
+
+static bool parse_parameters(struct promela_parser *p, struct promela_let *let) {
+  if (!promela_take(p, PROMELA_T_LPAREN) || promela_take(p, PROMELA_T_RPAREN))
+    return true;
+  do {
+    if (!promela_at(p, PROMELA_T_NAME))
+      return promela_unexpected(p, "the name of a parameter");
+    for (uint32_t i = 0; i < let->parameters.n; i++)
+      if (promela_token_is(&p->token, let->parameters.at[i].text))
+        return promela_error(p, p->token.position, "parameter '%s' is declared twice",
+                             let->parameters.at[i].text),
+               false;
+    keep_token(p, &let->parameters, p->token);
+    promela_advance(p);
+  } while (promela_take(p, PROMELA_T_COMMA));
+  return promela_expect(p, PROMELA_T_RPAREN, "after the parameters");
+}
+
+static bool check_body(struct promela_parser *p, struct promela_let *let) {
+  struct promela_bound *parameter =
+      ARENA_ARRAY(p->tree, let->parameters.n + 1, struct promela_bound);
+  p->in_formula = true;
+  p->n_dry++;
+  const bool has_sign = promela_expect(p, PROMELA_T_ASSIGN, "and the expression that it names");
+  const uint32_t first = p->log.n;
+  const bool ok = has_sign && parse_body(p, let, parameter) != NULL;
+  p->n_dry--;
+  p->in_formula = false;
+  for (uint32_t i = first; ok && i < p->log.n; i++)
+    keep_token(p, &let->body, p->log.at[i]);
+  return ok && (p->token.newline || promela_expect(p, PROMELA_T_SEMICOLON, "after the 'let'"));
+}
+
+void promela_parse_let(struct promela_parser *p) {
+  struct promela_position position;
+  if (!promela_allow_form(p, "'let'"))
+    return;
+  promela_advance(p);
+  struct promela_name *name = promela_new_name(p, "the name of a definition", &position);
+  if (name == NULL)
+    return;
+  if (name->binding != NULL) {
+    promela_error(p, position, "'%s' is already the name of a variable", name->text);
+    return;
+  }
+  struct promela_let *let = ARENA_NEW(p->tree, struct promela_let);
+  *let = (struct promela_let){.name = name->text, .span = position.span};
+  if (!parse_parameters(p, let) || !check_body(p, let)) {
+    promela_stop(p);
+    return;
+  }
+  let->is_checked = true;
+  name->let = let;
+  *ARENA_PUSH(p->tree, &p->model->lets) = let;
+}
+
+/* ---- calls ---- */
+
+/* A name alone may be a whole array, channel or struct. */
+static struct promela_expr *parse_argument(struct promela_parser *p) {
+  const bool allows_struct = p->allow_struct;
+  bool is_variable = false;
+  if (promela_at(p, PROMELA_T_NAME)) {
+    const enum promela_token_kind next = promela_peek(p)->kind;
+    is_variable = (next == PROMELA_T_COMMA || next == PROMELA_T_RPAREN) &&
+                  (promela_find_bound(p) != NULL ||
+                   promela_intern(p, p->token.text, p->token.length)->binding != NULL);
+  }
+  p->allow_struct = true;
+  struct promela_expr *e =
+      is_variable ? promela_parse_lvalue(p, true) : promela_parse_condition(p);
+  p->allow_struct = allows_struct;
+  return e;
+}
+
+struct call {
+  const struct promela_let *let;
+  struct promela_position position;
+  struct promela_bound *parameter;
+  const char *text; /* for reports: constant arguments are shown by their values */
+};
+
+/* Replaces a constant by its value, so that its uses cost nothing. */
+static struct promela_expr *folded(struct promela_parser *p, struct promela_expr *e) {
+  int32_t value;
+  if (e->kind == PROMELA_CONST || !promela_evaluate(e, PROMELA_NO_PID, &value))
+    return e;
+  return promela_number(p, value, promela_position_of(e));
+}
+
+static bool add_argument(struct promela_parser *p, struct call *call, uint32_t i) {
+  const uint32_t n_read = p->n_read;
+  struct promela_expr *e = parse_argument(p);
+  if (e == NULL || i >= call->let->parameters.n)
+    return e != NULL;
+  e = folded(p, e);
+  call->parameter[i] = (struct promela_bound){
+      .has_value = true,
+      .argument = e,
+      .n_tokens = e->kind == PROMELA_CONST ? 0 : p->n_read - n_read};
+  if (p->n_dry == 0 && strlen(call->text) < PROMELA_TEXT_WIDTH)
+    call->text = arena_printf(p->tree, "%s%s%s", call->text, i == 0 ? "(" : ", ",
+                              promela_expr_text(p->tree, e));
+  return true;
+}
+
+static bool parse_arguments(struct promela_parser *p, struct call *call) {
+  const uint32_t wanted = call->let->parameters.n;
+  uint32_t n = 0;
+  if (promela_at(p, PROMELA_T_LPAREN) &&
+      (wanted > 0 || promela_peek(p)->kind == PROMELA_T_RPAREN)) {
+    promela_advance(p);
+    for (bool has_more = !promela_at(p, PROMELA_T_RPAREN); has_more;
+         has_more = promela_take(p, PROMELA_T_COMMA))
+      if (!add_argument(p, call, n++))
+        return false;
+    if (!promela_expect(p, PROMELA_T_RPAREN, "after the arguments"))
+      return false;
+  }
+  if (n > 0)
+    call->text = arena_printf(p->tree, "%s)", call->text);
+  if (n != wanted && promela_error(p, call->position, "'%s' takes %u argument%s, not %u",
+                                   call->let->name, wanted, wanted == 1 ? "" : "s", n))
+    diag_add(p->diag, DIAG_NOTE, call->let->span, "defined here");
+  return n == wanted;
+}
+
+/* Reads the body apart from the stream, which then goes on after the call. */
+static struct promela_expr *read_body(struct promela_parser *p, const struct call *call) {
+  const struct promela_tokens *body = &call->let->body;
+  const struct promela_mark back = promela_mark(p);
+  const bool in_sequence = p->in_sequence;
+  p->in_sequence = false;
+  p->n_silent++;
+  promela_read_tokens(p, body->at, body->at + body->n);
+  struct promela_expr *e = parse_body(p, call->let, call->parameter);
+  if (e != NULL && !promela_at(p, PROMELA_T_END))
+    promela_error(p, p->token.position, "only a formula can have this operator");
+  p->n_silent--;
+  p->in_sequence = in_sequence;
+  if (p->panic) {
+    promela_finish_notes(p);
+    diag_add(p->diag, DIAG_NOTE, call->position.span, "in '%s', used here", call->let->name);
+    promela_stop(p);
+    return NULL;
+  }
+  promela_rewind(p, &back);
+  p->log.n = back.n_logged;
+  return e;
+}
+
+struct promela_expr *promela_parse_let_call(struct promela_parser *p, struct promela_let *let) {
+  struct call call = {let, p->token.position,
+                      ARENA_ARRAY(p->tree, let->parameters.n + 1, struct promela_bound),
+                      let->name};
+  const bool is_outermost = promela_begin_form(p);
+  struct promela_expr *e = NULL;
+  promela_advance(p);
+  if (parse_arguments(p, &call))
+    e = p->n_dry > 0 ? promela_unknown(p, call.position, let->name) : read_body(p, &call);
+  promela_end_form(p, is_outermost);
+  if (e == NULL || p->n_dry > 0)
+    return e;
+  *(promela_in_claim(p) || p->in_assertion ? &let->is_in_property : &let->is_in_process) = true;
+  e = promela_with_form(p, folded(p, e), IR_LET, call.text);
+  e->span = promela_span_from(p, call.position);
+  e->call = call.position.call;
+  e->is_bound = p->bound != NULL && let->parameters.n > 0;
+  return promela_check_height(p, e) ? e : NULL;
+}
