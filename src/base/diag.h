@@ -9,8 +9,8 @@
  *
  * Messages are collected, and printed by the program's entry point. After DIAG_MAX errors
  * further ones are counted and dropped; a parser reports at most one error per statement, so
- * that one mistake causes no cascade. A message is not repeated for the same place. Control bytes of the user's text are shown as "?", and
- * long lines are cut around the caret.
+ * that one mistake causes no cascade. A message is not repeated for the same place. Control
+ * bytes of the user's text are shown as "?", and long lines are cut around the caret.
  */
 #ifndef CAIRN_BASE_DIAG_H
 #define CAIRN_BASE_DIAG_H

@@ -104,13 +104,13 @@ struct ir_edge {
   uint8_t role;       /* this and the next member: as in struct ts_mover */
   uint16_t n_entered;
   const struct ir_expr
-      *selected;              /* for reports: the variable of a ts_mover.is_select, or NULL */
-  const char *shown;          /* the statement's text if that is not the span's, or NULL */
-  const char *written;        /* `shown` for all copies of an unrolled statement, or NULL */
+      *selected;       /* for reports: the variable of a ts_mover.is_select, or NULL */
+  const char *shown;   /* the statement's text if that is not the span's, or NULL */
+  const char *written; /* `shown` for all copies of an unrolled statement, or NULL */
   const struct ir_expr *instances; /* for reports: false in those that lack it; or NULL */
-  const char *key;            /* as in struct ts_mover */
-  const struct ts_call *call; /* as in struct ts_mover */
-  const char *sync_text;      /* the source text of `sync`, or NULL */
+  const char *key;                 /* as in struct ts_mover */
+  const struct ts_call *call;      /* as in struct ts_mover */
+  const char *sync_text;           /* the source text of `sync`, or NULL */
   /* 0, or the number of an escape sequence (`unless`). A location's edges are tried in order.
    * An executable edge with a number disables the later ones that have a different number */
   uint32_t escape;

@@ -40,6 +40,7 @@ struct ir_variable {
   const int32_t *initial;          /* length values, already in range; NULL: zeros */
   const int32_t *original_initial; /* `initial` before optimisation, or NULL if unchanged */
   bool is_hidden;                  /* zero in every stored state; see ir_is_carried() */
+  bool is_chosen;                  /* the starts differ in some element (starts.h) */
   bool is_internal;                /* as in struct ts_variable */
   bool is_unlisted;                /* no report shows it */
   /* Under weak memory: the global whose delayed or old values it holds, or counts; else NULL.
@@ -59,7 +60,7 @@ struct ir_channel {
   const struct ir_type *const *field; /* a NULL entry is untyped: values pass unchanged */
   bool typed;
   bool is_unordered; /* a multiset, whose messages are kept in ascending order */
-  uint32_t index; /* its index in model->channel */
+  uint32_t index;    /* its index in model->channel */
   /* In Promela, channels are values, numbered from 1: first the global ones in the order of
    * model->channel, then those of the live processes by process number. Each instance of
    * `owner` creates its own copy of the channel; a global channel has no owner. At creation,
@@ -249,9 +250,9 @@ bool ir_same_sum(const struct ir_expr *, const struct ir_expr *);
  * targets' types, except that DROP discards its field. With `keep`, the message stays.
  *
  * On an unordered channel, every send is sorted by the truncated values, and a POLL is random.
- * A receive there has one edge for each `position`, and takes the message at that if it matches
- * and differs from the one before. These edges are adjacent. On any other channel, only the
- * edge with position 0 can be executable.
+ * A receive that may use one `is_placed`: it has an edge for each `position`, which takes the
+ * message there if that matches and differs from the one before. These edges are adjacent. On
+ * any other channel, only the edge with position 0 can be executable.
  *
  * An invalid channel number is a model error. So is executing an operation with the wrong
  * number of values, whereas a test of executability (guard, POLL) ignores excess values.
@@ -259,7 +260,7 @@ bool ir_same_sum(const struct ir_expr *, const struct ir_expr *);
 struct ir_operation {
   struct span span;
   struct ir_expr *channel;
-  bool is_send, sorted, random, keep;
+  bool is_send, sorted, random, keep, is_placed;
   uint32_t position;
   uint32_t n_values;
   struct ir_expr *const *value;
@@ -268,6 +269,11 @@ struct ir_operation {
 /* True if the operation may act anywhere in the buffer, and not only at its proper end. */
 static inline bool ir_acts_anywhere(const struct ir_operation *o, const struct ir_channel *c) {
   return c->is_unordered || (o->is_send ? o->sorted : o->random);
+}
+
+/* True for all edges of a placed receive but the first. NULL is allowed. */
+static inline bool ir_is_later_place(const struct ir_operation *o) {
+  return o != NULL && o->position > 0;
 }
 
 /* ---- static facts about expressions ---- */

@@ -12,7 +12,7 @@ native_hot = static_library('native_hot', files('native.c', 'fragments.c', 'jour
   'interpret/instances.c', 'interpret/interpret.c', 'interpret/view.c'), include_directories: include,
   c_args: cc.get_supported_arguments('-fno-stack-clash-protection', '-fno-stack-check', '-fno-strict-aliasing'),
   dependencies: external, build_by_default: false)
-native_sources = [files('imports.c', 'pan_names.c', 'fragments_text.c'), embedded]
+native_sources = [files('imports.c', 'pan_names.c', 'fragments_text.c', 'starts.c'), embedded]
 subdir('compile')
 subdir('emit')
 native_lib = static_library('native', native_sources, objects: native_hot.extract_all_objects(recursive: false),

@@ -103,12 +103,23 @@ static const struct ts_code backward = {.predecessors = predecessors,
 
 /* ---- opening and closing ---- */
 
+/* Slicing has left some slots without bits. */
+static void choose_start(const struct ts *ts, uint32_t which, uint8_t *row) {
+  const struct ir_starts *s = &((const struct native *)ts->self)->interpreted.m->model->starts;
+  for (uint32_t k = 0; k < s->n_cells; k++) {
+    const struct ts_slot *slot = &ts->shape->slot[ir_start_slot(&s->cell[k])];
+    if (slot->bits > 0)
+      ts_write(row + slot->offset, slot->bytes, (uint32_t)ir_start_value(s, which, k));
+  }
+}
+
 static void open_code(struct native *native, struct text *source,
                       const struct native_options *options, struct reason *why) {
   const struct ts_code interpreter =
       interpret_code(&native->interpreted, options->report_truncation);
-  const struct build_parts parts = {&interpreter, native->interpreted.m->obstacle,
-                                    native->undo == NULL ? NULL : &backward};
+  const struct build_parts parts = {
+      &interpreter, native->interpreted.m->obstacle, native->undo == NULL ? NULL : &backward,
+      native->interpreted.m->model->starts.n_cells > 0 ? choose_start : NULL};
   struct native_stats stats;
   if (native->undo != NULL)
     undo_index_interpreted(native->undo);
@@ -118,6 +129,15 @@ static void open_code(struct native *native, struct text *source,
     if (stats.is_interpreted)
       undo_interpret_all(native->undo);
   }
+}
+
+static void add_fault(struct arena *arena, struct ts_shape *shape,
+                      const struct ts_fault *fault) {
+  struct ts_fault *all = ARENA_ARRAY(arena, shape->n_faults + (size_t)1, struct ts_fault);
+  for (uint32_t i = 0; i < shape->n_faults; i++)
+    all[i] = shape->fault[i];
+  all[shape->n_faults++] = *fault;
+  shape->fault = all;
 }
 
 /* Prints and compiles the code of a model that is laid out. NULL on failure. */
@@ -138,6 +158,8 @@ static struct native *open_shape(struct ir_model *model, const struct ts_stepper
   if (native_emit(model, native->interpreted.m->actions, shape, options, &source)) {
     native->emit = clock_now() - begin;
     native->ts.shape = shape;
+    if (model->starts.fault != NULL)
+      add_fault(model->arena, shape, model->starts.fault);
     if (model->embedded != NULL)
       fragments_name_faults(model, shape);
     native->ts.fragments = model->embedded != NULL ? fragments_entry(model) : NULL;
@@ -328,19 +350,27 @@ static struct native *open_model(struct ir_model *model, const struct native_opt
   return native;
 }
 
-/* The model error in the initial values of the initial processes, or TS_NONE. */
-static uint32_t initial_fault(const struct ir_model *model, const struct ts *ts) {
+/* The model error in the initial values of the initial processes, or TS_NONE. Sets *start to
+ * the first initial state that has it. */
+static uint32_t initial_fault(const struct ir_model *model, const struct ts *ts,
+                              uint32_t *start) {
   if (model->embedded != NULL)
     return fragments_start(model, ts);
+  if (model->starts.fault != NULL)
+    return ts->shape->n_faults - 1;
   uint64_t row[TS_MAX_BYTES / 8];
+  uint32_t fault = TS_NONE;
   bool may_fail = false;
   for (uint32_t i = 0; i < model->n_active && model->has_instances; i++)
     for (uint32_t k = 0; k < model->active[i]->n_starts; k++)
       may_fail |= ir_may_fail(model->active[i]->start[k].value);
-  if (!may_fail)
-    return TS_NONE;
-  memset(row, 0, ts_stride(ts->shape));
-  return ts_code(ts)->initial(ts, NATIVE_INITIAL_FAULT, (uint8_t *)row);
+  for (*start = 0; may_fail && *start < ts->shape->n_initial; ++*start) {
+    choose_start(ts, *start, memset(row, 0, ts_stride(ts->shape)));
+    fault = ts_code(ts)->initial(ts, NATIVE_INITIAL_FAULT, (uint8_t *)row);
+    if (fault != TS_NONE)
+      break;
+  }
+  return fault;
 }
 
 /* A model error in a state is reported through a property, so the model needs at least one. */
@@ -360,13 +390,18 @@ static void ensure_property(struct ir_model *model) {
 struct native *native_open(struct ir_model *model, const struct native_options *options,
                            struct budget *budget, struct native_failure *failure) {
   struct native *native = open_model(model, options, budget, failure);
-  const uint32_t fault = native == NULL ? TS_NONE : initial_fault(model, &native->ts);
+  uint32_t start = 0;
+  const uint32_t fault = native == NULL ? TS_NONE : initial_fault(model, &native->ts, &start);
   if (fault == TS_NONE)
     return native;
   struct native_options failing = *options;
   failing.failed_start = fault + 1;
   native_close(native);
   ensure_property(model);
+  if (model->starts.n > 1) {
+    model->starts.value += (size_t)start * model->starts.n_cells;
+    model->starts.n = 1;
+  }
   return open_model(model, &failing, budget, failure);
 }
 

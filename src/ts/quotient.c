@@ -136,7 +136,7 @@ static bool has_symmetric_start(const struct ts *model, const struct ts_group *g
   uint8_t *state = (uint8_t *)row;
   uint32_t length = ts_code(model)->initial(model, 0, state);
   struct list list;
-  bool is_single = list_open(&list, model->shape, 2, budget);
+  bool is_single = list_open(&list, model->shape, 2, budget) && model->shape->n_initial == 1;
   list.batch.reached = reached;
   list.batch.tick = guard_tick;
   for (uint32_t i = 0; is_single && !symmetry_applies(group, state); i++) {

@@ -83,6 +83,39 @@ static inline void apply_copy(const struct ts_copy *c, const uint8_t *old, uint8
   }
 }
 
+static struct ts_place bag_cell(const struct ts_bag *bag, uint32_t message, uint32_t field) {
+  struct ts_place cell = bag->field[field];
+  cell.offset += message * cell.bytes;
+  return cell;
+}
+
+/* Swaps a message with the one before it if that is greater. False if it is not. */
+static bool sink_message(const struct ts_bag *bag, uint32_t i, uint8_t *state) {
+  uint32_t f = 0;
+  while (f < bag->n_fields &&
+         read_place(bag_cell(bag, i - 1, f), state) == read_place(bag_cell(bag, i, f), state))
+    f++;
+  if (f == bag->n_fields ||
+      read_place(bag_cell(bag, i - 1, f), state) < read_place(bag_cell(bag, i, f), state))
+    return false;
+  for (; f < bag->n_fields; f++) {
+    const struct ts_place a = bag_cell(bag, i - 1, f), b = bag_cell(bag, i, f);
+    const int32_t greater = read_place(a, state);
+    ts_write(state + a.offset, a.bytes, (uint32_t)read_place(b, state));
+    ts_write(state + b.offset, b.bytes, (uint32_t)greater);
+  }
+  return true;
+}
+
+static void sort_bag(const struct ts_bag *bag, uint8_t *state) {
+  const uint32_t n = (uint32_t)read_place(bag->count, state);
+  for (uint32_t i = 1; i < n; i++) {
+    uint32_t k = i;
+    while (k > 0 && sink_message(bag, k, state))
+      k--;
+  }
+}
+
 void symmetry_rename(const struct ts_renaming *r, uint8_t *state, uint32_t length) {
   uint8_t old[TS_MAX_BYTES];
   memcpy(old, state, length);
@@ -90,6 +123,8 @@ void symmetry_rename(const struct ts_renaming *r, uint8_t *state, uint32_t lengt
     apply_copy(&r->copy[i], old, state);
   for (uint32_t i = 0; i < r->n_moves; i++)
     apply_move(&r->move[i], old, state);
+  for (uint32_t i = 0; i < r->n_bags; i++)
+    sort_bag(&r->bag[i], state);
 }
 
 /* ---- keys ---- */
@@ -112,10 +147,11 @@ static inline uint32_t mix(uint32_t a, uint32_t b) {
 
 /* The roles of a feature's value, which is given as its distance from `low`. */
 static inline struct link roles_of(const struct ts_feature *f, uint32_t value) {
+  const uint32_t index = f->is_unordered ? 0 : f->index;
   if (f->n == 0 && value != 0)
-    return (struct link){f->first[0], f->first[1] - f->first[0], f->index * 0x10001u + value};
+    return (struct link){f->first[0], f->first[1] - f->first[0], index * 0x10001u + value};
   if (value < f->n)
-    return (struct link){f->first[value], f->first[value + 1] - f->first[value], f->index};
+    return (struct link){f->first[value], f->first[value + 1] - f->first[value], index};
   return (struct link){0, 0, 0};
 }
 

@@ -48,11 +48,20 @@ struct ts_move {
   const int64_t *known;
 };
 
-/* The copies come first, and then the moves in order. All read the old state. */
+/* An unordered channel, whose messages are kept in ascending order. */
+struct ts_bag {
+  struct ts_place count;
+  uint32_t n_fields;
+  const struct ts_place *field; /* in the first message; those of the later ones follow each */
+};
+
+/* The copies come first, and then the moves in order. All read the old state. The bags are
+ * sorted last. */
 struct ts_renaming {
-  uint32_t n_copies, n_moves;
+  uint32_t n_copies, n_moves, n_bags;
   const struct ts_copy *copy;
   const struct ts_move *move;
+  const struct ts_bag *bag;
   uint64_t changed; /* as in struct ts_edge */
 };
 
@@ -83,7 +92,8 @@ struct ts_feature {
   struct ts_place condition;
   uint32_t index;
   const int64_t *known;
-  uint32_t n_later; /* the next features that are unused if this one is */
+  bool is_unordered; /* the index is that in a bag, and so does not enter the keys */
+  uint32_t n_later;  /* the next features that are unused if this one is */
   /* Most slots concern one member. As a shortcut, value low + i adds term[i] to its key, and
    * nothing to any other, if i is below n_terms. */
   uint32_t member, n_terms;

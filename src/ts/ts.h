@@ -243,6 +243,7 @@ struct ts_channel {
   const char *name; /* "c[1]", or "P[2]:c" if it is local to a process */
   struct ts_scope scope;
   uint32_t capacity, n_fields;
+  bool is_unordered;
   const struct ts_field *field;
   /* Buffered channels only. The channel occupies n_slots slots from `first`, and slot `count`
    * holds the number of messages. cells[f] is the slot of field f of the oldest message; the

@@ -18,6 +18,7 @@
 #include "base/system/system.h"
 #include "base/terminal.h"
 #include "lang/pnml/dialects.h"
+#include "native/starts.h"
 #include "net/decide/slice.h"
 #include "options/errors.h"
 #include "report/format/diagnostics.h"
@@ -114,7 +115,8 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
         source_make(l->arena, "expression", l->measure[i], (uint32_t)strlen(l->measure[i]));
     fine = language_add_measure(l->language, l->model, l->diag, text);
   }
-  if (!fine || !add_claims(l, unreadable) || diag_errors(l->diag) > 0)
+  if (!fine || !add_claims(l, unreadable) || diag_errors(l->diag) > 0 ||
+      !starts_find(l->model, l->diag))
     return false;
   /* Finds out which claims allow reductions, unless only the basic ones are wanted. */
   language_analyse_claims(l->model, loaded_keeps_basic(l));

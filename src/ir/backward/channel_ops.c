@@ -101,7 +101,7 @@ static void remove_message(struct walk *w, uint32_t k, const struct ir_channel *
  * be the partner of a pending offer. */
 static void undo_send(struct walk *w, uint32_t k, const struct ir_channel *c) {
   const uint32_t n = (uint32_t)partial_value(&w->row, c->count_slot);
-  const bool is_sorted = w->steps->at[k].operation->sorted;
+  const bool is_sorted = ir_acts_anywhere(w->steps->at[k].operation, c);
   if (w->offer.channel != NULL)
     return;
   for (uint32_t i = is_sorted || n == 0 ? 0 : n - 1; i < n && !undo_is_stopped(w); i++)
@@ -145,7 +145,7 @@ static void undo_copy(struct walk *w, uint32_t k, const struct ir_channel *c) {
   const struct small_step *step = &w->steps->at[k];
   if (partial_value(&w->row, c->count_slot) == 0)
     return;
-  for (uint32_t i = 0; i < step->n && !step->operation->random; i++) {
+  for (uint32_t i = 0; i < step->n && !ir_acts_anywhere(step->operation, c); i++) {
     const struct temporary t = received_value(w, step, i);
     if (t.known && values_truncate_one(field_of(w, c, 0, i), t.type) != t.value)
       return;
@@ -187,9 +187,9 @@ static void restore_fields(struct walk *w, uint32_t k, const struct ir_channel *
 
 static void undo_receive(struct walk *w, uint32_t k, const struct ir_channel *c) {
   const uint32_t n = (uint32_t)partial_value(&w->row, c->count_slot), mark = w->row.n_changes;
-  const bool is_random = w->steps->at[k].operation->random;
-  for (uint32_t at = 0; n < c->capacity && at <= (is_random ? n : 0) && !undo_is_stopped(w);
-       at++) {
+  const struct ir_operation *o = w->steps->at[k].operation;
+  const uint32_t last = MIN_OF(o->random && !c->is_unordered ? n : o->position, n);
+  for (uint32_t at = o->position; n < c->capacity && at <= last && !undo_is_stopped(w); at++) {
     partial_set(&w->row, c->count_slot, (int32_t)n + 1);
     for (uint32_t i = n; i > at; i--)
       copy_message(w, c, i, i - 1);
@@ -215,6 +215,8 @@ void undo_channel_op(struct walk *w, uint32_t k, uint32_t unused) {
     c = find_channel(w, number.value);
   }
   if (c == NULL || c->n_fields != o->n_values) /* a model error */
+    return;
+  if (o->position > 0 && !c->is_unordered)
     return;
   if (c->capacity == 0 && o->is_send)
     match_offer(w, k, c);

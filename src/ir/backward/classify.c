@@ -237,7 +237,8 @@ static void operate(struct estimate *m, const struct small_step *s) {
     enumerate(m, o->channel);
   if (s->channel != NULL && capacity > 0)
     m->changes += 1 + (capacity + 1) * s->channel->n_fields;
-  if ((o->is_send ? o->sorted : o->random && !o->keep) && capacity > 0)
+  const bool is_bag = s->channel != NULL && s->channel->is_unordered;
+  if ((o->is_send ? o->sorted || is_bag : o->random && !o->keep) && capacity > 0)
     try_values(m, capacity);
   for (uint32_t i = 0; i < s->n; i++) {
     if (o->is_send)

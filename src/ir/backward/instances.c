@@ -220,6 +220,10 @@ bool undo_open_instances(struct undo *u, const struct ir_model *m,
   const struct instance_actions *all = instance_actions(s->flat);
   if (all == NULL)
     return false;
+  if (m->starts.n_cells > 0) { /* the analyses know only the declared values */
+    u->bounds = bounds_of_types(u->model, shape);
+    return true;
+  }
   bool *looked = ARENA_ARRAY(m->arena, s->flat->plain->n_processes + (size_t)1, bool);
   for (uint32_t i = 0; i < s->flat->plain->n_processes; i++)
     looked[i] = s->flat->instance[i].is_sole_template;

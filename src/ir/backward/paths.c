@@ -56,7 +56,8 @@ static bool effects_supported(const struct ir_edge *e) {
 static bool operation_supported(const struct ir_operation *o, const struct ir_channel *c) {
   if (o == NULL)
     return true;
-  if (c == NULL || o->sorted || o->random || o->keep || o->n_values != c->n_fields)
+  if (c == NULL || ir_acts_anywhere(o, c) || o->is_placed || o->keep ||
+      o->n_values != c->n_fields)
     return false;
   for (uint32_t i = 0; i < o->n_values && !o->is_send; i++) {
     const struct ir_expr *e = o->value[i];

@@ -88,7 +88,7 @@ const char *channel_why_no_message(struct arena *arena, const struct evaluation 
   const struct ts_channel *c = buffered(e, evaluate_channel(e, o->channel));
   if (c == NULL || count(e, c) == 0)
     return c == NULL ? NULL : fill_text(arena, e, c);
-  if (o->random)
+  if (o->random || c->is_unordered)
     return arena_printf(arena, "no message in %s matches%s", c->name,
                         matched_values(arena, e, o));
   return arena_printf(arena, "the first message in %s is <%s>, which does not match%s", c->name,
@@ -99,7 +99,8 @@ bool channel_has_mismatch(const struct evaluation *e, const struct ir_edge *edge
   const struct ir_operation *o = edge->operation;
   const struct ts_channel *c =
       o == NULL || o->is_send ? NULL : buffered(e, evaluate_channel(e, o->channel));
-  return c != NULL && !o->random && count(e, c) > 0 && evaluate_message(e, o) == TS_NONE;
+  return c != NULL && !o->random && !c->is_unordered && count(e, c) > 0 &&
+         evaluate_message(e, o) == TS_NONE;
 }
 
 /* What a buffered receive waits for. `o` is NULL for DVE, whose receives match no values. */
@@ -112,7 +113,7 @@ static struct wait receive(struct arena *arena, const struct evaluation *e,
   if (o == NULL || evaluate_message(e, o) != TS_NONE)
     return WAIT_UNKNOWN;
   const char *reason =
-      o->random
+      o->random || c->is_unordered
           ? arena_printf(arena, "such a message in %s, which has none%s among its %u", c->name,
                          matched_values(arena, e, o), n)
           : arena_printf(arena, "such a message%s: the first in %s is %s",

@@ -193,7 +193,8 @@ static void watch_transfer(struct interpreter *in, uint32_t position) {
     in->has_guessed |= !o.is_send && m->channel == NULL;
   else if (!m->is_unknown[c->count] && position == c->capacity)
     transfer.kind = TS_LOSE;
-  else if (!m->is_unknown[c->count] && !(in->has_guessed && (o.sorted || o.random)))
+  else if (!m->is_unknown[c->count] &&
+           !(in->has_guessed && (o.sorted || o.random || c->is_unordered)))
     transfer.position = position;
   for (uint32_t i = 0; c != NULL && i < c->n_fields; i++) {
     const struct ir_type type = field_type(c, i);

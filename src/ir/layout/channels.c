@@ -64,6 +64,7 @@ static void add(struct listing *l, const struct ir_channel *c,
                              .scope = c->scope,
                              .capacity = c->capacity,
                              .n_fields = c->n_fields,
+                             .is_unordered = c->is_unordered,
                              .field = fields_of(l, c)};
   uint32_t shift = 0;
   if (instance != NULL) {

@@ -386,7 +386,7 @@ static struct ir_value initial_value(const struct walk *w, const struct ir_varia
   struct ir_value initial = value_known(v->initial != NULL ? v->initial[0] : 0);
   if (v->owner == NULL) { /* a private global starts with its declared value */
     for (uint32_t i = 0; i < w->model->n_active; i++)
-      if (w->model->active[i] == w->process)
+      if (w->model->active[i] == w->process && !v->is_chosen)
         return initial;
     return ir_unknown;
   }

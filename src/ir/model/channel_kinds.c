@@ -2,7 +2,8 @@
 #include "ir/model/channel_kinds.h"
 
 static bool same_layout(const struct ir_channel *a, const struct ir_channel *b) {
-  if (a->capacity != b->capacity || a->n_fields != b->n_fields)
+  if (a->capacity != b->capacity || a->n_fields != b->n_fields ||
+      a->is_unordered != b->is_unordered)
     return false;
   for (uint32_t f = 0; f < a->n_fields; f++) {
     const struct ir_type *x = a->field[f], *y = b->field[f];

@@ -97,6 +97,7 @@ static void use_as_channel(struct calls *c, const struct ir_expr *e) {
   const struct ir_variable *v = e->variable;
   if (v->owner != NULL)
     c->other_uses--;
+  c->is_noticed |= v->is_chosen;
   for (uint32_t k = 0; v->initial != NULL && k < v->length; k++)
     c->is_noticed |= (uint32_t)v->initial[k] > c->n_global_channels;
 }

@@ -50,7 +50,7 @@ static void initial_dirty(const struct dead *d, uint64_t *set) {
   for (uint32_t i = 0; i < d->n; i++) {
     const struct ir_variable *v = d->variable[i];
     for (uint32_t k = 0; v->initial != NULL && k < v->length; k++)
-      if (v->initial[k] != 0)
+      if (v->initial[k] != 0 || v->is_chosen)
         bits_set(set, i);
     for (uint32_t k = 0; k < p->n_parameters; k++)
       if (p->variable[k] == v)

@@ -161,7 +161,9 @@ static void find_groups(struct relevance *r, const struct ir_process *p) {
 static void mark_compared(struct relevance *r, const struct ir_channel *c, void *operation) {
   const struct ir_operation *o = *(const struct ir_operation **)operation;
   for (uint32_t i = 0; i < o->n_values && i < c->n_fields; i++)
-    if (o->is_send ? o->sorted : o->value[i]->kind == IR_MATCH || o->value[i]->kind == IR_CONST)
+    if (c->is_unordered ||
+        (o->is_send ? o->sorted
+                    : o->value[i]->kind == IR_MATCH || o->value[i]->kind == IR_CONST))
       mark_node(r, field_of(r, c, i), ALL);
 }
 

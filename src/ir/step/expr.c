@@ -246,8 +246,10 @@ static struct step_queue queue_for(struct interpreter *in, const struct ir_expr 
   return q;
 }
 
-void step_check_matches(struct interpreter *in, const struct ir_operation *o, uint32_t n) {
-  for (uint32_t f = 0; o->random && f < o->n_values && f < n; f++)
+void step_check_matches(struct interpreter *in, const struct ir_operation *o,
+                        const struct ir_channel *c) {
+  const bool is_random = c == NULL ? o->random : !o->is_send && ir_acts_anywhere(o, c);
+  for (uint32_t f = 0; is_random && f < o->n_values && (c == NULL || f < c->n_fields); f++)
     if (o->value[f]->kind == IR_MATCH && ir_may_fail(o->value[f]))
       step_value(in, o->value[f]);
 }
@@ -267,12 +269,33 @@ static bool matches(struct interpreter *in, const struct ir_operation *o, struct
   return true;
 }
 
+static bool repeats_message(struct interpreter *in, struct step_queue q, uint32_t message) {
+  for (uint32_t f = 0; message > 0 && f < q.of->channel->n_fields; f++)
+    if (!stepper_equals(in->path, step_field_cell(q, f, message - 1),
+                        step_read(in, step_field_cell(q, f, message))))
+      return false;
+  return message > 0;
+}
+
+static bool is_takeable(struct interpreter *in, const struct ir_operation *o,
+                        struct step_queue q) {
+  if (o->position >= q.of->channel->capacity ||
+      !step_is_at_least(in, step_count_cell(q), o->position + 1))
+    return false;
+  step_check_matches(in, o, q.of->channel);
+  return matches(in, o, q, o->position) && !repeats_message(in, q, o->position);
+}
+
 uint32_t step_find_message(struct interpreter *in, const struct ir_operation *o,
                            struct step_queue q) {
-  const uint32_t n = o->random ? q.of->channel->capacity : 1;
+  if (o->is_placed && q.of->channel->is_unordered)
+    return is_takeable(in, o, q) ? o->position : TS_NONE;
+  if (o->position > 0)
+    return TS_NONE;
+  const uint32_t n = ir_acts_anywhere(o, q.of->channel) ? q.of->channel->capacity : 1;
   for (uint32_t i = 0; i < n && step_is_at_least(in, step_count_cell(q), i + 1); i++) {
     if (i == 0)
-      step_check_matches(in, o, q.of->channel->n_fields);
+      step_check_matches(in, o, q.of->channel);
     if (matches(in, o, q, i))
       return i;
   }
@@ -291,7 +314,7 @@ static int32_t poll(struct interpreter *in, const struct ir_expr *x) {
   const struct step_queue q = queue_for(in, o->channel, x);
   if (q.of == NULL || q.of->channel->capacity == 0)
     return o->keep ? step_raise(in, o, IR_FAULT) : 0;
-  step_check_matches(in, o, q.of->channel->n_fields);
+  step_check_matches(in, o, q.of->channel);
   return step_is_ready(in, o, q);
 }
 

@@ -222,8 +222,10 @@ bool step_sum_fits(struct interpreter *, uint32_t cell, int32_t amount, struct i
 void step_check_exclusive(struct interpreter *, const struct ir_expr *channel);
 /* The channel of an operation, after that check. Fails if there is none. */
 struct step_queue step_queue(struct interpreter *, const struct ir_expr *, int32_t *number);
-/* Raises the errors of the values that a random receive matches in the first n fields. */
-void step_check_matches(struct interpreter *, const struct ir_operation *, uint32_t n);
+/* Raises the errors of the values that a random receive matches. In a handshake, the channel is
+ * NULL. */
+void step_check_matches(struct interpreter *, const struct ir_operation *,
+                        const struct ir_channel *);
 /* The position of the message that a receive takes from a buffer, or TS_NONE. */
 uint32_t step_find_message(struct interpreter *, const struct ir_operation *,
                            struct step_queue);

@@ -124,7 +124,9 @@ static uint32_t listening_at(struct interpreter *in, int32_t channel) {
 
 bool step_accepts(struct interpreter *in, const struct ir_operation *o,
                   const struct step_offer *offer) {
-  step_check_matches(in, o, o->n_values);
+  if (o->position > 0)
+    return false;
+  step_check_matches(in, o, NULL);
   for (uint32_t f = 0; f < o->n_values && f < offer->n_fields; f++)
     if (step_is_match(o->value[f]) &&
         !(offer->has_data ? step_datum_matches(in, offer->datum[f], o->value[f])

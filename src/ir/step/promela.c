@@ -47,7 +47,8 @@ static void send(struct interpreter *in, const struct ir_operation *o, struct st
     value[f] = step_truncate(in, o->value[f], whole[f], q.of->channel->field[f]);
   }
   step_log_message(in, TS_TRACE_SEND, number, value, o->n_values);
-  if (step_enqueue(in, q, whole, o->sorted))
+  if (step_enqueue(in, q, q.of->channel->is_unordered ? value : whole,
+                   ir_acts_anywhere(o, q.of->channel)))
     step_observe(in, true, number, value);
 }
 
@@ -127,12 +128,13 @@ const struct ir_edge *step_execute(struct interpreter *in, uint32_t k) {
   if (o != NULL)
     q = step_queue(in, o->channel, &number);
   const uint32_t position = q.of == NULL || o->is_send ? 0 : step_find_message(in, o, q);
+  const bool is_data = q.of != NULL && !q.of->channel->is_unordered && step_carries(in, o);
   move(in, edge, true);
   if (q.of != NULL && (o->n_values != q.of->channel->n_fields || position == TS_NONE))
     step_raise(in, o, IR_FAULT);
-  else if (q.of != NULL && step_carries(in, o) && o->is_send)
+  else if (is_data && o->is_send)
     send_data(in, o, q);
-  else if (q.of != NULL && step_carries(in, o))
+  else if (is_data)
     receive_data(in, o, q, position);
   else if (q.of != NULL && o->is_send)
     send(in, o, q, number);

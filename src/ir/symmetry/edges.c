@@ -52,6 +52,8 @@ static void operate(struct machine *m, const struct ir_edge *e, struct step *s) 
     return;
   const struct channel *c = &m->network->channel[s->channel];
   const struct faults before = machine_take_faults(m);
+  if (c->declared->is_unordered)
+    s->flags &= ~(unsigned)(STEP_SORTED | STEP_RANDOM);
   s->n_fields = c->declared->n_fields;
   s->field = ARENA_ARRAY(m->network->arena, s->n_fields, uint32_t);
   s->flags |= o.n_values != s->n_fields ? STEP_BAD_ARITY : 0u;
@@ -86,7 +88,7 @@ static const struct channel *known_channel(struct machine *m, const struct ir_op
 /* True of the step's first send to a known buffer. Sends to different buffers commute, unless a
  * trace assertion observes them. */
 static bool may_append(struct machine *m, const struct ir_operation *o) {
-  if (!o->is_send || o->sorted || m->network->model->trace != NULL ||
+  if (!o->is_send || m->network->model->trace != NULL ||
       ir_any_subexpr(o->channel, is_opaque, NULL))
     return false;
   for (uint32_t i = 0; i < o->n_values; i++)
@@ -95,9 +97,9 @@ static bool may_append(struct machine *m, const struct ir_operation *o) {
   const struct faults faults = m->faults;
   const bool is_shared = m->is_shared;
   const struct channel *c = known_channel(m, o);
-  const bool is_first = c != NULL && c->count != TS_NONE &&
-                        o->n_values == c->declared->n_fields &&
-                        machine_read(m, c->count) == TERM_FALSE;
+  const bool is_first =
+      c != NULL && c->count != TS_NONE && (!o->sorted || c->declared->is_unordered) &&
+      o->n_values == c->declared->n_fields && machine_read(m, c->count) == TERM_FALSE;
   m->faults = faults;
   m->is_shared = is_shared;
   return is_first;

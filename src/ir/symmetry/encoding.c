@@ -105,8 +105,9 @@ static uint32_t channel_vertex(struct encoding *e, uint32_t index) {
   const struct channel *c = &e->network->channel[index];
   if (e->of_channel[index] != TS_NONE)
     return e->of_channel[index];
-  const uint32_t vertex = add_base(e, label_of(VERTEX_CHANNEL, 0, c->declared->capacity),
-                                   e->graph.pending.n, index, 0);
+  const uint32_t vertex =
+      add_base(e, label_of(VERTEX_CHANNEL, c->declared->is_unordered, c->declared->capacity),
+               e->graph.pending.n, index, 0);
   e->of_channel[index] = vertex;
   if (c->count != TS_NONE)
     add_cell(e, c->count, vertex, 0);

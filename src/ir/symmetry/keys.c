@@ -215,6 +215,7 @@ static void add_messages(struct keys *k, const struct channel *c) {
     struct ts_feature f = cell_feature(k, c->first_field + field);
     const uint32_t first = k->feature.n;
     f.condition = group_place(k->network, c->count);
+    f.is_unordered = c->declared->is_unordered;
     for (f.index = 0; f.index < c->declared->capacity; f.index++)
       add_feature(k, f, ir_channel_cell(c->declared, f.index, field).slot + c->shift);
     for (uint32_t i = first; i < k->feature.n; i++)

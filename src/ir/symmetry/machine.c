@@ -319,7 +319,7 @@ static uint32_t poll(struct machine *m, const struct ir_expr *e, uint32_t index)
   term_push(t, match);
   return term_make(t,
                    (struct term){.kind = TERM_POLL,
-                                 .op = e->operation->random,
+                                 .op = ir_acts_anywhere(e->operation, c->declared),
                                  .value = (int32_t)index,
                                  .range = {0, 1}},
                    mark);

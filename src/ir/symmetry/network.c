@@ -4,6 +4,8 @@
 #include "ir/layout/spawn_walk.h"
 #include "ir/model/variable_uses.h"
 
+#include <assert.h>
+
 enum {
   MIN_VALUES = 24,
   MAX_TRACKED = 256, /* cells of one process */
@@ -231,6 +233,8 @@ static struct ir_value first_value(const struct network *n, const struct actor *
     return a->argument == NULL || v->is_array
                ? ir_unknown
                : value_if_fits(a->argument[v->position], v->type);
+  if (v->is_chosen && ir_start_cell_of(&n->model->starts, v, element) != TS_NONE)
+    return ir_unknown;
   return value_known(v->initial == NULL || v->is_hidden ? 0 : v->initial[element]);
 }
 
@@ -260,7 +264,7 @@ static struct ir_value constant_value(const struct network *n, const struct acto
 static struct actor *only_user(const struct network *n, const struct variable_uses *uses,
                                struct actor *a, const struct ir_variable *v) {
   struct actor *user = NULL;
-  if (v->is_hidden || v->length > MAX_TRACKED_LENGTH)
+  if (v->is_hidden || v->is_chosen || v->length > MAX_TRACKED_LENGTH)
     return NULL;
   if (a != NULL)
     return uses->user[v->variable] == a->process->index + 1 ? a : NULL;
@@ -338,6 +342,26 @@ static void add_channel_cells(struct network *n, uint32_t index) {
   n->terms.cell[c->count].channel = index;
 }
 
+/* Lists the values that the cells have in the starts. A field of a message may also be 0. */
+static void add_starts(struct network *n) {
+  const struct ir_starts *s = &n->model->starts;
+  for (uint32_t k = 0; k < s->n_cells; k++) {
+    const struct ir_start_cell *cell = &s->cell[k];
+    const struct channel *c = cell->channel == NULL ? NULL : &n->channel[cell->channel->index];
+    assert(c == NULL || c->declared == cell->channel);
+    if (c != NULL && cell->field == TS_NONE) {
+      for (uint32_t f = 0; f < c->declared->n_fields; f++)
+        network_add_value(n, &n->terms.cell[c->first_field + f].values, 0);
+      continue;
+    }
+    struct cell *own =
+        &n->terms.cell[c != NULL ? c->first_field + cell->field : ir_start_slot(cell)];
+    own->values.is_any &= c != NULL;
+    for (uint32_t i = 0; i < s->n && !own->is_constant; i++)
+      network_add_value(n, &own->values, ir_start_value(s, i, k));
+  }
+}
+
 static void pin(struct cell *c) {
   c->is_pinned = true;
   c->values.is_any = true;
@@ -370,6 +394,7 @@ void network_find_cells(struct network *n) {
   }
   for (uint32_t i = 0; i < n->n_channels; i++)
     add_channel_cells(n, i);
+  add_starts(n);
   for (uint32_t i = 0; i < m->changes.n; i++)
     for (uint32_t k = n->shape->changes.start[i]; k < n->shape->changes.start[i + 1]; k++)
       pin(&n->terms.cell[n->shape->changes.item[k]]);

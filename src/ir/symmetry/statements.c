@@ -221,6 +221,10 @@ void group_statements(struct group *g, struct ts_group *out) {
   r.parent = ARENA_ARRAY(n->arena, r.first_edge[n->n_actors] + (size_t)1, uint32_t);
   for (uint32_t i = 0; i < r.first_edge[n->n_actors]; i++)
     r.parent[i] = i;
+  for (uint32_t i = 0; i < n->n_actors; i++)
+    for (uint32_t k = 0; k < n->actor[i].process->n_edges; k++)
+      if (ir_is_later_place(n->actor[i].edge[k]->operation))
+        group_unite(r.parent, r.first_edge[i] + k - 1, r.first_edge[i] + k);
   if (n->model->has_instances) {
     encode_conditions(&r);
     number_uses(&r);

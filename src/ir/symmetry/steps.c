@@ -2,7 +2,7 @@
  * through its atomic sequence. See network.h.
  *
  * An edge gives a step for each channel that it may use, and for each value of a `select` in
- * its atomic sequence.
+ * its atomic sequence. The first edge of a placed receive stands for all its edges.
  */
 #include "ir/model/atomic.h"
 #include "ir/symmetry/machine.h"
@@ -483,7 +483,7 @@ static void add_node(struct builder *b, uint32_t location) {
     s.flags = (is_else ? STEP_ELSE : 0u) | (has_escapes && e->escape != 0 ? STEP_ESCAPE : 0u);
     if (has_escapes && i > first && a->edge[i - 1]->escape == e->escape)
       s.flags |= STEP_SAME_ESCAPE;
-    if (is_else && is_certain && !has_escapes)
+    if ((is_else && is_certain && !has_escapes) || ir_is_later_place(e->operation))
       continue;
     is_certain |= add_edge(b, s, has_escapes) && !is_else;
     if (a->step.n > before &&

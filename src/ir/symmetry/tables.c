@@ -23,6 +23,10 @@ struct table {
     struct ts_move *at;
     uint32_t n, capacity;
   } move;
+  struct {
+    struct ts_bag *at;
+    uint32_t n, capacity;
+  } bag;
   uint64_t changed;
 };
 
@@ -179,21 +183,33 @@ static void move_variable(struct table *t, uint32_t cell) {
   add_move(t, move, cell, to);
 }
 
+static void add_bag(struct table *t, const struct channel *c) {
+  const uint32_t n = c->declared->n_fields;
+  struct ts_place *field = ARENA_ARRAY(t->arena, n, struct ts_place);
+  for (uint32_t f = 0; f < n; f++)
+    field[f] = group_place(t->network, ir_channel_cell(c->declared, 0, f).slot + c->shift);
+  *ARENA_PUSH(t->arena, &t->bag) = (struct ts_bag){group_place(t->network, c->count), n, field};
+}
+
 static void move_channel(struct table *t, uint32_t index) {
   const struct channel *a = &t->network->channel[index];
   if (t->encoding->of_channel[index] == TS_NONE || a->count == TS_NONE)
     return;
   const struct channel *b =
       &t->network->channel[image_of(t, t->encoding->of_channel[index])->origin];
+  bool changes_values = false;
   add_move(t, (struct ts_move){0}, a->count, b->count);
   for (uint32_t f = 0; f < a->declared->n_fields; f++) {
     struct ts_move move = cell_mapping(t, a->first_field + f);
+    changes_values |= move.n > 0;
     if (mapped(&move, 0) != 0)
       move.condition = group_place(t->network, a->count);
     for (move.index = 0; move.index < a->declared->capacity; move.index++)
       add_move(t, move, ir_channel_cell(a->declared, move.index, f).slot + a->shift,
                ir_channel_cell(b->declared, move.index, f).slot + b->shift);
   }
+  if (changes_values && b->declared->is_unordered && b->declared->capacity > 1)
+    add_bag(t, b);
 }
 
 static int compare_copies(const void *a, const void *b) {
@@ -229,7 +245,8 @@ static struct ts_renaming make_renaming(struct encoding *e, const uint32_t *map)
   for (uint32_t i = 0; i < n->n_channels; i++)
     move_channel(&t, i);
   join_copies(&t);
-  return (struct ts_renaming){t.copy.n, t.move.n, t.copy.at, t.move.at, t.changed};
+  return (struct ts_renaming){t.copy.n,  t.move.n, t.bag.n,  t.copy.at,
+                              t.move.at, t.bag.at, t.changed};
 }
 
 /* ---- the group ---- */

@@ -178,7 +178,8 @@ const struct ts_call *weak_call_named(struct weak *w, const struct ir_edge *e,
   if (!begins_with_word(text, name) || strchr("(", text[strlen(name)]) == NULL)
     return NULL;
   struct ts_call *macro = ARENA_NEW(w->arena, struct ts_call);
-  *macro = (struct ts_call){.text = text, .first = macro, .position = ir_position(e->span), .outer = e->call};
+  *macro = (struct ts_call){
+      .text = text, .first = macro, .position = ir_position(e->span), .outer = e->call};
   return macro;
 }
 

@@ -252,6 +252,13 @@ bool ir_add_weak_memory(struct ir_model *m, const struct weak_options *o, struct
   assert(m->has_instances && m->weak == NULL);
   assert(o->model != TS_SC && o->bound > 0);
   assert(ir_is_well_formed(m, NULL, NULL, "the front end"));
+  if (m->starts.n_cells > 0) {
+    const struct ir_start_cell *cell = m->starts.cell;
+    diag_error(diag, cell->variable != NULL ? cell->variable->span : cell->channel->span,
+               "under weak memory, 'initially' can neither choose values nor fill channels");
+    diag_hint(diag, "let a process do that in its first step, and the others wait for it");
+    return false;
+  }
   struct weak w = {.model = m,
                    .arena = m->arena,
                    .diag = diag,

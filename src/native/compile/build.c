@@ -36,6 +36,7 @@ static const double USE_POLL_SECONDS = 0.025;
 struct build_code {
   struct ts_code code; /* must be first */
   struct build *build;
+  const struct ts_code *own; /* without the additions */
 };
 
 struct build {
@@ -49,6 +50,7 @@ struct build {
   struct instant_code tcc;
   struct load_code cc;
   const struct ts_code *backward; /* predecessor functions to add, or NULL */
+  void (*choose)(const struct ts *, uint32_t which, uint8_t *row); /* as in build_parts */
   struct ts_code first;
   struct build_code with_first, with_cc;
   atomic_bool is_used;           /* the first code was called since the thread last looked */
@@ -100,9 +102,18 @@ static int32_t note_use(const struct ts *ts, const uint8_t *state, uint32_t leng
   return build->first.successors(ts, state, length, cursor, skip, out);
 }
 
-/* Sets ts->code to a copy of `code` in *with, plus the predecessor functions of native.c. */
+static uint32_t chosen_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
+  const struct build_code *code = (const void *)ts_code(ts);
+  if (which != NATIVE_INITIAL_FAULT)
+    code->build->choose(ts, which, row);
+  return code->own->initial(ts, which, row);
+}
+
+/* Sets ts->code to a copy of `code` in *with, plus the functions of native.c. */
 static void set_code(struct build *build, const struct ts_code *code, struct build_code *with) {
-  *with = (struct build_code){*code, build};
+  *with = (struct build_code){*code, build, code};
+  if (build->choose != NULL)
+    with->code.initial = chosen_initial;
   if (build->backward != NULL) {
     with->code.predecessors = build->backward->predecessors;
     with->code.n_predecessors = build->backward->n_predecessors;
@@ -344,7 +355,8 @@ struct build *build_open(struct ts *ts, struct text *source,
                           .options = *options,
                           .budget = budget,
                           .source = *source,
-                          .backward = parts->backward};
+                          .backward = parts->backward,
+                          .choose = parts->choose};
   text_init(source, budget, BUDGET_CODE);
   build->cc = LOAD_NONE;
   reason_init(&build->note, budget);

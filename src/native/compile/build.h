@@ -11,6 +11,8 @@ struct build_parts {
   const struct ts_code *interpreter; /* is copied */
   const char *obstacle;              /* as in struct step_model */
   const struct ts_code *backward;    /* predecessor functions to add to the code, or NULL */
+  /* NULL, or it writes a start's own values into the row before initial() adds the rest. */
+  void (*choose)(const struct ts *, uint32_t which, uint8_t *row);
 };
 
 /* Compiles `source` as the options say and sets ts->code. Under `auto`, a thread may set it

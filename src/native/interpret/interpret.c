@@ -12,7 +12,8 @@ static void set_variables(struct interpreter *in, struct ir_variable *const *var
     const struct ir_variable *v = variable[i];
     for (uint32_t k = 0; v->initial != NULL && !v->is_const && !v->is_hidden && k < v->length;
          k++)
-      step_write(in, v->first_slot + k, v->initial[k]);
+      if (v->initial[k] != 0) /* the row may have a chosen value (ir/starts.h) */
+        step_write(in, v->first_slot + k, v->initial[k]);
   }
 }
 

@@ -62,7 +62,7 @@ static void take_violation(struct racer *x, uint32_t question, struct symbolic_a
   struct race *r = x->race;
   r->error_lap = question == 0 && w->has_error ? r->lap : r->error_lap;
   a.verdict = SYMBOLIC_FAILS;
-  a.path = (struct search_trail){0, (uint32_t)w->n_events, 0, w->event};
+  a.path = (struct search_trail){w->initial, (uint32_t)w->n_events, 0, w->event};
   a.is_shortest = w->is_shortest;
   guide_hand_over(&x->space->oracle, &a, 1, x->arena);
   r->path_capacity[question] = w->capacity;

@@ -120,7 +120,7 @@ static void run(void *audit) {
     if (!oracle_load(o, s->state))
       continue;
     if (a->is_from_start) {
-      oracle_load_initial(o);
+      oracle_load_initial(o, 0);
     } else if (s->learner.view != NULL) {
       s->learner.view->draw(s->learner.view, o->row, o->cells, &a->random);
       o->length = stepper_decode(s->learner.stepper, o->cells, o->row);

@@ -278,6 +278,19 @@ static uint32_t close_cycle(struct walk *w, dd *within) {
   dd_leave(p->graph->d, DD_CANCELLED);
 }
 
+/* The initial states from which the goal can be reached. */
+static dd starts_towards(struct pair_sets *p, const dd *goal) {
+  struct graph *g = p->graph;
+  if (g->oracle->ts->shape->n_initial == 1)
+    return *g->initial;
+  struct kept *const before = g->kept;
+  dd *reaching = pairs_copy(p, goal);
+  pairs_reach_back(p, reaching, p->reached);
+  const dd starts = graph_intersection(g, *g->initial, reaching[p->claim->initial]);
+  g->kept = before;
+  return starts;
+}
+
 struct search_trail lasso_make(struct pair_sets *p, dd *goal, bool has_cycle) {
   struct graph *g = p->graph;
   struct walk w = {.pairs = p,
@@ -289,11 +302,11 @@ struct search_trail lasso_make(struct pair_sets *p, dd *goal, bool has_cycle) {
                    .has_moved = ARENA_ARRAY(g->arena, 3 * (size_t)p->n_movers + 1, bool)};
   w.was_enabled = w.has_moved + p->n_movers;
   w.was_disabled = w.was_enabled + p->n_movers;
-  set_draw(g->d, *g->initial, &g->random, w.state);
-  oracle_load_initial(g->oracle);
+  set_draw(g->d, starts_towards(p, goal), &g->random, w.state);
+  const uint32_t initial = oracle_find_initial(g->oracle, w.state);
   ts_copy(g->oracle->ts->shape, w.current.at, g->oracle->row,
           w.current.length = g->oracle->length);
   walk_to(&w, goal, p->reached);
   const uint32_t stem = has_cycle ? close_cycle(&w, goal) : w.event.n;
-  return (struct search_trail){0, w.event.n, w.event.n - stem, w.event.at};
+  return (struct search_trail){initial, w.event.n, w.event.n - stem, w.event.at};
 }

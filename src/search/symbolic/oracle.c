@@ -50,8 +50,23 @@ void oracle_load_row(struct oracle *o, const uint8_t *row, uint32_t length) {
   o->length = length;
 }
 
-void oracle_load_initial(struct oracle *o) {
-  o->length = stepper_decode(o->learner->stepper, o->learner->initial, o->row);
+void oracle_load_initial(struct oracle *o, uint32_t which) {
+  o->length = ts_code(o->ts)->initial(o->ts, which, memset(o->row, 0, ts_stride(o->ts->shape)));
+}
+
+uint32_t oracle_find_initial(struct oracle *o, const int32_t *state) {
+  const struct learner *l = o->learner;
+  for (uint32_t which = o->ts->shape->n_initial - 1; which > 0; which--) {
+    uint32_t level = 0;
+    oracle_load_initial(o, which);
+    stepper_encode(l->stepper, o->row, o->cells);
+    while (level < l->d->n_levels && o->cells[l->cell[level]] == state[level])
+      level++;
+    if (level == l->d->n_levels)
+      return which;
+  }
+  oracle_load_initial(o, 0);
+  return 0;
 }
 
 bool oracle_read(struct oracle *o, const uint8_t *row, int32_t *state) {

@@ -50,7 +50,9 @@ void oracle_open(struct oracle *, const struct ts *, const struct learner *);
 bool oracle_load(struct oracle *, const int32_t *state);
 /* Likewise for states as they are, whatever the learner's view. */
 void oracle_load_row(struct oracle *, const uint8_t *row, uint32_t length);
-void oracle_load_initial(struct oracle *);
+void oracle_load_initial(struct oracle *, uint32_t which);
+/* Loads the initial state that has these values, or else the first. Returns its number. */
+uint32_t oracle_find_initial(struct oracle *, const int32_t *state);
 /* The values of a row, or of its image under the learner's view, by level. False if it
  * has no image, or differs in a cell that has no level. */
 bool oracle_read(struct oracle *, const uint8_t *row, int32_t *state);

@@ -64,6 +64,20 @@ static void begin_afresh(struct race *r) {
 
 /* ---- the steps of an exact racer ---- */
 
+/* The cells in which the initial states differ need levels, even if no step writes them. */
+static const bool *find_chosen(const struct ts *ts, const int32_t *first, struct arena *arena) {
+  bool *is_chosen = ARENA_ARRAY(arena, stepper_cells(ts->stepper), bool);
+  uint8_t *row = arena_alloc(arena, ts_stride(ts->shape) + 8u);
+  int32_t *cells = ARENA_ARRAY(arena, stepper_cells(ts->stepper), int32_t);
+  for (uint32_t which = 1; which < ts->shape->n_initial; which++) {
+    ts_code(ts)->initial(ts, which, memset(row, 0, ts_stride(ts->shape)));
+    stepper_encode(ts->stepper, row, cells);
+    for (uint32_t i = 0; i < stepper_cells(ts->stepper); i++)
+      is_chosen[i] |= cells[i] != first[i];
+  }
+  return is_chosen;
+}
+
 /* A model whose initial values fail has that error as its first property. */
 static enum dd_status prepare(struct racer *x) {
   struct race *r = x->race;
@@ -81,7 +95,9 @@ static enum dd_status prepare(struct racer *x) {
     return DD_FINE;
   }
   stepper_encode(ts->stepper, row, initial);
-  struct supports supports = {.stepper = ts->stepper, .initial = initial};
+  struct supports supports = {.stepper = ts->stepper,
+                              .initial = initial,
+                              .is_chosen = find_chosen(ts, initial, x->arena)};
   racer_unlock(x);
   supports_find(&supports, NULL, &x->stop, x->arena);
   if (racer_lock(x, DD_FINE) != DD_FINE)
@@ -89,7 +105,7 @@ static enum dd_status prepare(struct racer *x) {
   r->supports = supports;
   r->usage = ARENA_ARRAY(x->arena, stepper_cells(ts->stepper), struct cell_usage);
   for (struct racer *y = r->racer + ORDER_KINDS; y < r->racer + RACERS; y++)
-    y->state = r->options->abstracts ? RACER_NEW : RACER_OUT;
+    y->state = r->options->abstracts && ts->shape->n_initial == 1 ? RACER_NEW : RACER_OUT;
   begin_laps(r);
   saving_adopt(r, x->arena);
   return DD_FINE;

@@ -153,6 +153,8 @@ uint64_t supports_find(struct supports *s, struct state_view *view, const atomic
                      .n_supports =
                          ARENA_ARRAY(arena, s->stepper->shape->n_actions + 1u, uint32_t)};
   s->is_variable = ARENA_ARRAY(arena, n_cells, bool);
+  if (s->is_chosen != NULL)
+    memcpy(s->is_variable, s->is_chosen, n_cells);
   supports_mark_written(s, arena);
   if (s->stepper->is_static)
     take_static(&w);

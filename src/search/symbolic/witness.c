@@ -148,7 +148,7 @@ static void follow_real_states(void *witness) {
   const uint64_t n_events = w->n_events;
   w->real = arena_alloc(w->space->d.arena, ts_stride(o->ts->shape) + 8u);
   w->n_events = 0;
-  oracle_load_initial(o);
+  oracle_load_initial(o, 0);
   for (w->way.n -= levels; w->way.n > 0 && w->is_confirmed; w->way.n -= levels) {
     const struct ts_event event = w->event[w->n_events];
     if (shows_violation(w, oracle_examine(o, ORACLE_BOUNDED, NULL, NULL), w->way.at + w->way.n))
@@ -206,6 +206,8 @@ enum dd_status witness_find(struct witness *w) {
     status = route_retrace(p, symbolic_must_yield(s->options) ? 2 * s->d.work : UINT64_MAX);
   }
   w->is_confirmed &= p->is_found;
+  if (w->is_confirmed && w->later.n > 0)
+    w->initial = oracle_find_initial(&s->oracle, w->later.at);
   for (uint64_t i = 0; i < w->n_events / 2; i++) {
     const struct ts_event event = w->event[i];
     w->event[i] = w->event[w->n_events - 1 - i];

@@ -13,6 +13,7 @@ struct witness {
   bool is_violated, is_shortest;
   bool has_error; /* some reached state has one other than a deadlock */
   bool is_confirmed, needs_layout, meets_limit; /* by the compiled model */
+  uint32_t initial;
   struct ts_event *event;
   uint64_t n_events, capacity;
   /* Private. */

@@ -71,7 +71,8 @@ static void adopt(struct racer *x, struct dead_rules *rules) {
 static bool is_due(const struct racer *x, bool is_last_chance) {
   const struct race *r = x->race;
   const uint64_t work = x->space->d.work;
-  if (!r->options->zeroes || r->zeroing.has_guessed || r->error_lap != 0)
+  if (!r->options->zeroes || r->zeroing.has_guessed || r->error_lap != 0 ||
+      r->ts->shape->n_initial > 1)
     return false;
   return r->options->forces_zeroing ||
          ((work >= START_WORK || is_last_chance) && work < 2 * (uint64_t)START_WORK &&

@@ -122,7 +122,8 @@ static void add_index(struct promela_lower *l, struct lower_path *path,
                       const struct promela_expr *e) {
   for (uint32_t i = 0; i < e->variable->n_dimensions; i++) {
     const struct promela_expr *index = i == 0 || e->a == NULL ? e->a : e->arguments.at[i - 1];
-    lower_path_add(l, path, index != NULL ? lower_expr(l, index) : lower_constant(l, 0, e->span),
+    lower_path_add(l, path,
+                   index != NULL ? lower_expr(l, index) : lower_constant(l, 0, e->span),
                    e->variable->extent[i]);
   }
 }
@@ -567,8 +568,9 @@ struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e
   l->is_unrolled = e->is_unrolled;
   struct ir_expr *lowered = lower_form(l, e, e->form, lower_plain);
   l->is_unrolled = was_unrolled;
-  lowered->is_argument |= e->is_bound || (e->is_unrolled && !lowered->is_form &&
-                                          lowered->kind == IR_CONST && e->kind != PROMELA_CONST);
+  lowered->is_argument |=
+      e->is_bound || (e->is_unrolled && !lowered->is_form && lowered->kind == IR_CONST &&
+                      e->kind != PROMELA_CONST);
   lowered->is_in_macro |= e->is_in_macro;
   for (const struct promela_expr *part = e; part->kind == PROMELA_FIELD; part = part->b)
     lowered->is_in_macro |= part->b->is_in_macro;

@@ -3,7 +3,8 @@
 
 static void refuse(struct promela_lower *l, struct span span, const char *what) {
   diag_error(l->diag, span, "'initially' cannot %s", what);
-  diag_hint(l->diag, "it only sets globals and fills their channels, before any process exists");
+  diag_hint(l->diag,
+            "it only sets globals and fills their channels, before any process exists");
   l->has_failed = true;
 }
 

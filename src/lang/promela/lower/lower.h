@@ -222,6 +222,9 @@ struct ir_operation *lower_send(struct promela_lower *, const struct promela_stm
 /* The most messages of an unordered channel that the expression may denote; 0 if there is none.
  */
 uint32_t lower_unordered_size(const struct promela_lower *, const struct promela_expr *channel);
+/* The poll that holds if the receive, or another edge of its statement, is executable. */
+struct ir_expr *lower_poll_for(struct promela_lower *, const struct ir_operation *receive,
+                               struct span);
 /* An expression for whether the edge is executable; NULL if it always is. */
 struct ir_expr *lower_executable(struct promela_lower *, const struct ir_edge *edge);
 /* The condition that the edge is a rendezvous send, which fails in a d_step; NULL if it never

@@ -15,7 +15,8 @@ struct ir_operation *lower_send(struct promela_lower *l, const struct promela_st
   return o;
 }
 
-uint32_t lower_unordered_size(const struct promela_lower *l, const struct promela_expr *channel) {
+uint32_t lower_unordered_size(const struct promela_lower *l,
+                              const struct promela_expr *channel) {
   const struct promela_variable *v = channel->variable;
   uint32_t most = 0;
   if (v != NULL && v->channel != NULL && !v->is_assigned && !l->model->uses_c_code)
@@ -58,6 +59,20 @@ struct ir_expr *lower_sends_rendezvous(struct promela_lower *l, const struct ir_
   return lower_record_revision(l, IR_REVISION_2, may_be_rendezvous) ? is : NULL;
 }
 
+struct ir_expr *lower_poll_for(struct promela_lower *l, const struct ir_operation *receive,
+                               struct span span) {
+  struct ir_expr *poll = lower_new(l, IR_POLL, span);
+  poll->operation = receive;
+  if (receive->is_placed) {
+    struct ir_operation *anywhere = ARENA_NEW(l->arena, struct ir_operation);
+    *anywhere = *receive;
+    anywhere->is_placed = false;
+    anywhere->position = 0;
+    poll->operation = anywhere;
+  }
+  return poll;
+}
+
 /* A send that may lose its message (ir.lossy) never blocks. */
 struct ir_expr *lower_executable(struct promela_lower *l, const struct ir_edge *edge) {
   if (edge->operation == NULL || (edge->operation->is_send && l->ir.lossy))
@@ -69,8 +84,7 @@ struct ir_expr *lower_executable(struct promela_lower *l, const struct ir_edge *
     struct ir_expr *fails = lower_sends_rendezvous(l, edge);
     can = fails == NULL ? can : lower_binary(l, IR_OR, can, fails);
   } else {
-    can = lower_new(l, IR_POLL, edge->span);
-    can->operation = edge->operation;
+    can = lower_poll_for(l, edge->operation, edge->span);
   }
   return lower_both(l, edge->guard, can);
 }

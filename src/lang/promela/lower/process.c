@@ -251,7 +251,8 @@ static uint32_t count_positions(struct promela_lower *l, const struct flow_node 
   struct flow_node *inside = NULL;
   const struct flow_edges *guards =
       origin->kind == FLOW_DSTEP ? flow_guards(origin, &inside) : NULL;
-  const struct flow_node *step = guards != NULL && inside == NULL ? guards->at[0].origin : origin;
+  const struct flow_node *step =
+      guards != NULL && inside == NULL ? guards->at[0].origin : origin;
   if (step->kind != FLOW_STEP || step->stmt->kind != PROMELA_RECEIVE)
     return 1;
   const uint32_t n = lower_unordered_size(l, step->stmt->a);

@@ -203,14 +203,14 @@ static void guard_peek(struct promela_lower *l, struct ir_edge *edge) {
     return;
   const bool is_fixed = ir_fixed_channel(&l->ir, o->channel) != 0;
   lower_record_revision(l, IR_REVISION_2, is_fixed); /* see ir_awaits_offer() */
-  edge->guard = lower_new(l, IR_POLL, o->span);
-  edge->guard->operation = o;
+  edge->guard = lower_poll_for(l, o, o->span);
 }
 
 static void receive(struct promela_lower *l, const struct promela_stmt *stmt,
                     struct ir_edge *edge) {
   struct ir_operation *o =
       lower_receive(l, stmt->span, stmt->a, &stmt->arguments, stmt->random, stmt->peek);
+  o->is_placed = lower_unordered_size(l, stmt->a) > 0;
   o->position = l->position;
   edge->operation = o;
   lower_use(l, edge->operation->channel, IR_RECEIVES);

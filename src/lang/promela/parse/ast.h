@@ -21,7 +21,7 @@
 #include "lang/promela/parse/ast_decl.h"
 #include "lang/promela/parse/ast_expr.h"
 
-#define PROMELA_MAX_DEPTH 500u
+#define PROMELA_MAX_DEPTH      500u
 #define PROMELA_MAX_DIMENSIONS 16u
 
 /* Bytes in the text of a statement, and in the key of a part of one. */
@@ -169,7 +169,8 @@ static inline struct span promela_key_span(const struct promela_stmt *stmt) {
   return stmt->whole.source != NULL ? stmt->whole : stmt->span;
 }
 
-/* The number of values of a SELECT, if they are constant and few enough for one step; else 0. */
+/* The number of values of a SELECT, if they are constant and few enough for one step; else 0.
+ */
 static inline uint32_t promela_select_size(const struct promela_stmt *stmt) {
   enum { MOST = 33 };
   if (stmt->a->kind != PROMELA_CONST || stmt->b->kind != PROMELA_CONST)
@@ -299,7 +300,7 @@ struct promela_model {
   struct {
     struct promela_let **at;
     uint32_t n, capacity;
-  } lets; /* in `tree` */
+  } lets;                             /* in `tree` */
   struct promela_proctype *initially; /* may be NULL */
   /* Features that need special support in the search. */
   bool has_long_channel; /* the length of some channel does not fit a byte */

@@ -133,7 +133,8 @@ static bool parse_pids(struct promela_parser *p, struct range *range) {
     return false;
   }
   if (!name->is_range)
-    *ARENA_PUSH(p->arena, &p->fixups) = (struct promela_fixup){NULL, name, p->token.position, NULL};
+    *ARENA_PUSH(p->arena, &p->fixups) =
+        (struct promela_fixup){NULL, name, p->token.position, NULL};
   name->is_range = true;
   *range = (struct range){name->first_pid, name->first_pid + name->n_pids - 1, true};
   promela_advance(p);
@@ -263,7 +264,8 @@ static bool parse_ranges(struct promela_parser *p, const struct unrolling *u) {
     promela_rewind(p, &after);
     if (p->n_dry == 0)
       p->log.n = MIN_OF(p->log.n, u->n_logged);
-    ok = (promela_take(p, PROMELA_T_COMMA) ? parse_ranges(p, u) : parse_copy(p, u)) && !p->panic;
+    ok =
+        (promela_take(p, PROMELA_T_COMMA) ? parse_ranges(p, u) : parse_copy(p, u)) && !p->panic;
   }
   promela_pop_bound(p);
   p->depth--;

@@ -106,8 +106,8 @@ static bool is_channel_test(const struct promela_expr *e) {
 }
 
 static bool has_channel_test(const struct promela_expr *e) {
-  return e->form == NULL &&
-         (is_channel_test(e) || ((e->kind == PROMELA_AND || e->kind == PROMELA_OR) && e->random));
+  return e->form == NULL && (is_channel_test(e) ||
+                             ((e->kind == PROMELA_AND || e->kind == PROMELA_OR) && e->random));
 }
 
 /* Rejects an operand that contains empty, nempty, full or nfull. */

@@ -4,7 +4,8 @@
  */
 #include "lang/promela/parse/expr_text.h"
 
-/* The arguments of a `let` are shared, so a text could be exponentially longer than its tree. */
+/* The arguments of a `let` are shared, so a text could be exponentially longer than its tree.
+ */
 enum { MAX_UNROLLED = 400 };
 
 struct writer {

@@ -122,7 +122,8 @@ static bool takes_guard(const struct promela_parser *p, const struct promela_stm
 
 /* Makes the first step of a sequence wait for the condition. Where that step never blocks, a
  * test in front of it does the same, if nothing can change the condition in between. */
-static bool join(struct promela_parser *p, struct promela_sequence *sequence, struct joining j) {
+static bool join(struct promela_parser *p, struct promela_sequence *sequence,
+                 struct joining j) {
   const uint32_t i = first_step(sequence);
   struct promela_stmt *stmt = i < sequence->n ? sequence->at[i] : NULL;
   const bool is_choice = stmt != NULL && stmt->options.n > 0 && !has_else(stmt);
@@ -141,8 +142,9 @@ static bool join(struct promela_parser *p, struct promela_sequence *sequence, st
   } else if (stmt != NULL && takes_guard(p, stmt, j.is_per_instance)) {
     stmt->where = both(p, j.where, stmt->where);
   } else if (stmt == NULL || stmt->kind == PROMELA_GOTO || stmt->kind == PROMELA_BREAK ||
-             ((j.is_per_instance || j.is_atomic) && !is_choice && stmt->kind != PROMELA_UNLESS &&
-              stmt->kind != PROMELA_SEND && stmt->kind != PROMELA_RECEIVE)) {
+             ((j.is_per_instance || j.is_atomic) && !is_choice &&
+              stmt->kind != PROMELA_UNLESS && stmt->kind != PROMELA_SEND &&
+              stmt->kind != PROMELA_RECEIVE)) {
     stmt = test_of(p, j.copy, j.where);
     insert(p, sequence, i, stmt);
   } else {

@@ -17,7 +17,7 @@
 #define FUNCTION                                                                               \
   "there are no functions: inline is a text with parameters, and run starts a process"
 #define BINDER "this word needs a range with two ends, as in (i : 0 .. N-1) { … }"
-#define TYPES "the types are bit, bool, byte, short, int, unsigned, mtype, chan, pid"
+#define TYPES  "the types are bit, bool, byte, short, int, unsigned, mtype, chan, pid"
 
 const char *promela_foreign_hint(const char *word) {
   static const struct {

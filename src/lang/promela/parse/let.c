@@ -140,10 +140,10 @@ static bool add_argument(struct promela_parser *p, struct call *call, uint32_t i
   if (e == NULL || i >= call->let->parameters.n)
     return e != NULL;
   e = folded(p, e);
-  call->parameter[i] = (struct promela_bound){
-      .has_value = true,
-      .argument = e,
-      .n_tokens = e->kind == PROMELA_CONST ? 0 : p->n_read - n_read};
+  call->parameter[i] =
+      (struct promela_bound){.has_value = true,
+                             .argument = e,
+                             .n_tokens = e->kind == PROMELA_CONST ? 0 : p->n_read - n_read};
   if (p->n_dry == 0 && strlen(call->text) < PROMELA_TEXT_WIDTH)
     call->text = arena_printf(p->tree, "%s%s%s", call->text, i == 0 ? "(" : ", ",
                               promela_expr_text(p->tree, e));

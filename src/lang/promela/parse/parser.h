@@ -178,7 +178,7 @@ struct promela_parser {
   struct promela_token form;   /* the word of the outermost one; without a text if none */
   struct promela_bound *bound; /* the innermost bound name, or NULL */
   uint32_t n_bound_uses;
-  uint32_t n_dry;                /* unless 0, the text is read only to find its end and errors */
+  uint32_t n_dry; /* unless 0, the text is read only to find its end and errors */
   const struct promela_let *let; /* the innermost one whose body is being read, or NULL */
   uint32_t let_depth;
   struct pair_map copied_calls; /* finds the first of the calls at one place in `first_calls` */
@@ -203,7 +203,7 @@ struct promela_parser {
   struct promela_stmt *loop, *d_step; /* innermost loop, outermost d_step */
   bool has_statements;                /* a statement has been parsed in this proctype */
   bool has_labels;                    /* a label has been parsed in this proctype */
-  bool is_at_guard; /* the next step opens an option, an escape or a d_step */
+  bool is_at_guard;                   /* the next step opens an option, an escape or a d_step */
   bool in_formula, in_assertion;
   bool has_old_scopes;                 /* spin -O: a local is also known after its block */
   bool is_command_line;                /* the text is a command-line condition */
@@ -245,7 +245,8 @@ bool promela_skip_block(struct promela_parser *, const struct promela_token **be
 void promela_read_tokens(struct promela_parser *, const struct promela_token *begin,
                          const struct promela_token *end);
 struct promela_mark promela_mark(struct promela_parser *);
-/* Goes back, or forward, to a mark, unless parsing has been abandoned. The log stays as it is. */
+/* Goes back, or forward, to a mark, unless parsing has been abandoned. The log stays as it is.
+ */
 void promela_rewind(struct promela_parser *, const struct promela_mark *);
 /* Reports that the model expands to too many tokens, and abandons parsing. Returns false. */
 bool promela_refuse_size(struct promela_parser *);

@@ -124,8 +124,8 @@ struct promela_expr *promela_parse_quantifier(struct promela_parser *p,
   struct quantifier q = {.kind = kind};
   p->parentheses++;
   p->allow_struct = false;
-  const bool ok =
-      promela_unroll(p, &(struct promela_binder){quantifiers[kind].word, false, parse_body, &q});
+  const bool ok = promela_unroll(
+      p, &(struct promela_binder){quantifiers[kind].word, false, parse_body, &q});
   p->allow_struct = allows_struct;
   if (!ok)
     return NULL;

@@ -398,9 +398,10 @@ static void warn_of_replaced_name(struct promela_parser *p, const struct promela
 static void check_range(struct promela_parser *p, const struct promela_fixup *fixup) {
   const struct promela_proctype *proctype = fixup->name->proctype;
   if (proctype != NULL && proctype->is_run &&
-      promela_soft_error(p, fixup->position,
-                         "'in' needs a proctype whose instances are all active, but '%s' is run",
-                         proctype->name))
+      promela_soft_error(
+          p, fixup->position,
+          "'in' needs a proctype whose instances are all active, but '%s' is run",
+          proctype->name))
     promela_hint(p, "name the pids instead: (i : first .. last)");
 }
 

@@ -37,7 +37,8 @@ void promela_warn_of_empty_range(struct promela_parser *p, const struct promela_
   int32_t first, last;
   if (stmt->kind != PROMELA_FOR || !promela_fold(stmt->a, &first) ||
       !promela_fold(stmt->b, &last) || first <= last ||
-      (first - 1 == last && (stmt->has_arguments || stmt->values != NULL)) || !is_new(p, stmt->span, UINT32_MAX))
+      (first - 1 == last && (stmt->has_arguments || stmt->values != NULL)) ||
+      !is_new(p, stmt->span, UINT32_MAX))
     return;
   diag_warning(p->diag, stmt->span, "this loop never runs: the range from %d to %d is empty",
                first, last);
@@ -118,8 +119,8 @@ void promela_warn_of_constant(struct promela_parser *p, const struct promela_exp
   const struct promela_expr *number = c.is_constant_first ? e->a : e->b;
   const struct promela_variable *v =
       variable_of(other->kind == PROMELA_REMOTE_VAR && other->b != NULL ? other->b : other);
-  if (v == NULL || number->symbol != NULL || differs_by_copy(number) || other->is_bound || !promela_fold(number, &c.constant) ||
-      !(is_equality(e) || is_in_property(p)))
+  if (v == NULL || number->symbol != NULL || differs_by_copy(number) || other->is_bound ||
+      !promela_fold(number, &c.constant) || !(is_equality(e) || is_in_property(p)))
     return;
   c.variable = v->name;
   c.bits = v->type.bits;

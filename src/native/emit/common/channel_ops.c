@@ -131,7 +131,7 @@ static void trace_message(struct emit *e, bool sent, const struct emit_chan_ref 
 }
 
 /* For a sorted send, sets the variable `m` to the index of the first greater message. As in
- * Spin's verifier, the values are compared before truncation. */
+ * Spin's verifier, `!!` compares the values before truncation. */
 static void sorted_index(struct emit *e, const struct emit_chan_ref *p, const char **value,
                          const char *m, const char *number) {
   const struct ir_channel *c = p->channel;
@@ -152,19 +152,20 @@ static void send(struct emit *e, const struct emit_context *in, const struct ir_
                  const struct emit_chan_ref *p) {
   const struct ir_channel *c = p->channel;
   const char **whole = ARENA_ARRAY(e->arena, c->n_fields + (size_t)1, const char *);
-  const char **value = sent_values(e, in, o, c, o->sorted ? whole : NULL);
+  const bool is_sorted = ir_acts_anywhere(o, c);
+  const char **value = sent_values(e, in, o, c, is_sorted && !c->is_unordered ? whole : NULL);
   char text[160], number[24], m[24];
   uint32_t label = e->labels++;
   snprintf(number, sizeof number, "cL%u", label);
-  snprintf(m, sizeof m, "%sL%u", o->sorted ? "m" : "c", label);
+  snprintf(m, sizeof m, "%sL%u", is_sorted ? "m" : "c", label);
   trace_message(e, true, p, value);
   emit_line(e, "int32_t %s = %s;", number, emit_chan_count(text, sizeof text, p, "row"));
   if (e->model->lossy) {
     emit_line(e, "if (%s < %u) {", number, c->capacity);
     e->depth++;
   }
-  if (o->sorted) {
-    sorted_index(e, p, whole, m, number);
+  if (is_sorted) {
+    sorted_index(e, p, c->is_unordered ? value : whole, m, number);
     char n[56];
     snprintf(n, sizeof n, "%s - %s", number, m);
     shift(e, p, m, n, true);

@@ -271,24 +271,50 @@ static void match_in_turn(struct emit *e, const struct emit_context *in,
   text_printf(&e->expr, "mL%u", label);
 }
 
+/* The edge of a receive from an unordered channel, which tests the message at one position. */
+static void can_take(struct emit *e, const struct emit_context *in,
+                     const struct ir_operation *o, const struct emit_chan_ref *p, char at[24]) {
+  const uint32_t n = emit_used_values(o, p->channel), label = e->labels++;
+  const size_t from = e->expr.length;
+  char text[160], other[160], before[24], head[24];
+  snprintf(at, 24, "%u", o->position);
+  snprintf(before, sizeof before, "%u", o->position - 1);
+  snprintf(head, sizeof head, "mL%u = ", label);
+  emit_line(e, "int32_t %s%s > %s;", head, emit_chan_count(text, sizeof text, p, in->now), at);
+  emit_line(e, "if (mL%u) {", label);
+  e->depth++;
+  const char **value = match_values(e, in, o, n);
+  text_puts(&e->expr, o->position == 0 ? "(1" : "(0");
+  for (uint32_t f = 0; o->position > 0 && f < p->channel->n_fields; f++)
+    text_printf(&e->expr, " || %s != %s", emit_chan_cell(text, sizeof text, p, in->now, f, at),
+                emit_chan_cell(other, sizeof other, p, in->now, f, before));
+  text_puts(&e->expr, ")");
+  put_matches(in, &e->expr, p, value, n, at);
+  emit_statement(e, head, from, ";");
+  e->depth--;
+  emit_line(e, "}");
+  text_printf(&e->expr, "mL%u", label);
+}
+
 /* A random receive (??) searches the queue; any other tests only the first message. As in Spin,
  * the former evaluates all its arguments, unless it is a statement on an empty channel. */
 static void can_receive(struct emit *e, const struct emit_context *in,
                         const struct ir_operation *o, const struct emit_chan_ref *p,
                         char at[24]) {
   const uint32_t n = emit_used_values(o, p->channel);
-  const bool is_lazy = may_match_fail(o) && !(o->random && at == NULL);
+  const bool is_random = ir_acts_anywhere(o, p->channel);
+  const bool is_lazy = may_match_fail(o) && !(is_random && at == NULL);
   bool any = false;
   char number[96], own[24];
   at = at != NULL ? at : own;
-  if (is_lazy && !o->random) {
+  if (is_lazy && !is_random) {
     match_in_turn(e, in, o, p);
     return;
   }
   for (uint32_t i = 0; i < n; i++)
     any |= ir_is_match(o->value[i]);
   emit_chan_count(number, sizeof number, p, in->now);
-  if (!is_lazy && (!o->random || !any || p->channel->capacity == 1)) {
+  if (!is_lazy && (!is_random || !any || p->channel->capacity == 1)) {
     const char **value = match_values(e, in, o, n);
     text_printf(&e->expr, "(%s > 0", number);
     put_matches(in, &e->expr, p, value, n, "0");
@@ -322,7 +348,11 @@ void emit_executable(struct emit *e, const struct emit_context *in,
   char text[96];
   if (at != NULL)
     snprintf(at, 24, "0");
-  if (!o->is_send)
+  if (o->position >= (p->channel->is_unordered ? p->channel->capacity : 1))
+    text_puts(&e->expr, "0");
+  else if (at != NULL && o->is_placed && p->channel->is_unordered)
+    can_take(e, in, o, p, at);
+  else if (!o->is_send)
     can_receive(e, in, o, p, at);
   else if (e->model->lossy)
     text_puts(&e->expr, "1");
@@ -332,6 +362,10 @@ void emit_executable(struct emit *e, const struct emit_context *in,
 }
 
 bool emit_matches(struct emit *e, const struct emit_context *in, const struct ir_operation *o) {
+  if (o->position > 0) {
+    text_puts(&e->expr, "0");
+    return true;
+  }
   if (!o->random && may_match_fail(o)) {
     match_in_turn(e, in, o, NULL);
     return true;

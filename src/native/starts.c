@@ -1,0 +1,262 @@
+/* starts.c - searches the setup of a model breadth-first, and tabulates its outcomes. See
+ * starts.h.
+ *
+ * A run of the setup that never ends has no outcome. The first one that blocks or fails ends
+ * the search, and its last state becomes the only start.
+ */
+#include "native/starts.h"
+
+#include "native/native.h"
+
+#include "base/hash_table.h"
+#include "ir/model/variable_uses.h"
+#include "ts/events.h"
+
+#include <assert.h>
+#include <string.h>
+#include <xxhash.h>
+
+enum { BATCH = 64, MAX_STATES = 16 * IR_MAX_STARTS };
+
+/* ---- sets of byte strings ---- */
+
+struct row {
+  const uint8_t *at;
+  uint32_t length;
+};
+
+struct rows {
+  struct row *at;
+  uint32_t n, capacity;
+  struct hash_table index;
+};
+
+/* Adds a copy of the row, unless the set has it. */
+static void add_row(struct arena *arena, struct rows *rows, struct row row) {
+  const uint64_t hash = XXH3_64bits(row.at, row.length);
+  for (struct hash_probe p = hash_table_probe(&rows->index, hash); hash_table_next(&p);)
+    if (rows->at[p.number].length == row.length &&
+        memcmp(rows->at[p.number].at, row.at, row.length) == 0)
+      return;
+  hash_table_add(arena, &rows->index, hash, rows->n);
+  row.at = memcpy(arena_alloc(arena, row.length), row.at, row.length);
+  *ARENA_PUSH(arena, rows) = row;
+}
+
+/* ---- the search ---- */
+
+struct setup {
+  struct ir_model *model;
+  const struct ts *ts;
+  struct arena *arena; /* temporary */
+  struct ts_batch batch;
+  uint8_t *state;
+  struct rows states, outcomes; /* an outcome is a state without its hidden variables */
+};
+
+static const uint8_t *load(struct setup *s, struct row row) {
+  ts_copy(s->ts->shape, s->state, row.at, row.length);
+  return s->state;
+}
+
+static int32_t value_at(const struct setup *s, const uint8_t *state, uint32_t slot) {
+  return (int32_t)ts_value(&s->ts->shape->slot[slot], state);
+}
+
+/* Makes the current state an outcome. */
+static void add_outcome(struct setup *s, uint32_t length) {
+  const struct ir_model *setup = s->model->starts.setup;
+  for (uint32_t i = 0; i < setup->n_globals; i++) {
+    const struct ir_variable *v = setup->global[i];
+    if (s->model->global[i]->is_hidden && uses_in_vector(setup, v))
+      memset(s->state + v->offset, 0, (size_t)v->length * ir_type_bytes(v->type));
+  }
+  add_row(s->arena, &s->outcomes, (struct row){s->state, length});
+}
+
+static void fail(struct setup *s, uint32_t length, struct ts_position position,
+                 const char *message) {
+  struct ts_fault *fault = ARENA_NEW(s->model->arena, struct ts_fault);
+  *fault = (struct ts_fault){.message = message, .position = position};
+  s->model->starts.fault = fault;
+  s->outcomes = (struct rows){0};
+  add_outcome(s, length);
+}
+
+static void fail_with(struct setup *s, uint32_t length, uint32_t number) {
+  const struct ts_fault *f = &s->ts->shape->fault[number];
+  fail(s, length, f->position,
+       arena_printf(s->model->arena, "in 'initially', %s%s",
+                    f->is_assertion ? "an assertion fails: " : "", f->message));
+}
+
+static void fail_blocked(struct setup *s, uint32_t length) {
+  const struct ir_process *p = s->model->starts.setup->active[0];
+  const uint32_t at = (uint32_t)value_at(s, s->state,
+                                         s->model->starts.setup->slot[0].instance->first_slot +
+                                             p->location_slot - p->frame_slot) -
+                      1;
+  struct span span = p->span;
+  for (uint32_t i = p->n_edges; i-- > 0;)
+    span = p->edge[i].from == at ? p->edge[i].span : span;
+  fail(s, length, ir_position(span), "'initially' blocks");
+}
+
+static void expand(struct setup *s, struct row row) {
+  const struct ir_model *setup = s->model->starts.setup;
+  struct ts_events e = ts_events_of(s->ts, load(s, row), row.length, &s->batch);
+  uint32_t fault;
+  if (ts_code(s->ts)->violated(s->ts, s->state, row.length, 0, &fault) < setup->n_properties) {
+    fail_with(s, row.length, fault);
+    return;
+  }
+  while (s->model->starts.fault == NULL && ts_events_next(&e))
+    if (e.edge->kind != TS_FINE)
+      fail_with(s, row.length, e.edge->fault);
+    else
+      add_row(s->arena, &s->states, (struct row){e.row, e.edge->length});
+  if (e.n_fired == 0 && setup->live_varies && value_at(s, s->state, setup->live_slot) == 0)
+    add_outcome(s, row.length);
+  else if (e.n_fired == 0)
+    fail_blocked(s, row.length);
+}
+
+/* False if there are too many states or outcomes. */
+static bool search(struct setup *s) {
+  const uint32_t stride = ts_stride(s->ts->shape);
+  s->state = arena_alloc(s->arena, stride + 8u);
+  s->batch = (struct ts_batch){.edge = ARENA_ARRAY(s->arena, BATCH, struct ts_edge),
+                               .rows = arena_array(s->arena, BATCH, stride + 8u),
+                               .stride = stride,
+                               .capacity = BATCH};
+  add_row(s->arena, &s->states,
+          (struct row){s->state, ts_code(s->ts)->initial(s->ts, 0, s->state)});
+  for (uint32_t i = 0; i < s->states.n && s->model->starts.fault == NULL; i++) {
+    arena_poll(s->arena);
+    expand(s, s->states.at[i]);
+    if (s->states.n > MAX_STATES || s->outcomes.n > IR_MAX_STARTS)
+      return false;
+  }
+  if (s->outcomes.n == 0) {
+    load(s, s->states.at[0]);
+    fail(s, s->states.at[0].length, ir_position(s->model->starts.setup->active[0]->span),
+         "'initially' never ends");
+  }
+  return true;
+}
+
+/* ---- the table ---- */
+
+struct columns {
+  struct {
+    struct ir_start_cell *at;
+    uint32_t n, capacity;
+  } cell;
+  struct {
+    uint32_t *at;
+    uint32_t n, capacity;
+  } slot; /* by cell: its slot in the setup */
+};
+
+static bool varies(const struct setup *s, uint32_t slot, int32_t from) {
+  for (uint32_t i = 0; i < s->outcomes.n; i++)
+    if (value_at(s, s->outcomes.at[i].at, slot) != from)
+      return true;
+  return false;
+}
+
+static void add_column(struct setup *s, struct columns *c, struct ir_start_cell cell,
+                       uint32_t slot) {
+  *ARENA_PUSH(s->model->arena, &c->cell) = cell;
+  *ARENA_PUSH(s->arena, &c->slot) = slot;
+}
+
+static bool is_handle(const struct ir_model *m, const struct ir_variable *v, uint32_t element) {
+  for (uint32_t i = 0; v->type->is_channel && i < m->n_channels; i++)
+    if (m->channel[i]->handle == v && m->channel[i]->handle_element == element)
+      return true;
+  return false;
+}
+
+/* `own` is the setup's variable for `v`. */
+static void add_variable(struct setup *s, struct columns *c, struct ir_variable *v,
+                         const struct ir_variable *own) {
+  assert(strcmp(v->name, own->name) == 0);
+  if (v->is_hidden || !uses_in_vector(s->model, v) ||
+      !uses_in_vector(s->model->starts.setup, own))
+    return;
+  int32_t *initial = ARENA_ARRAY(s->model->arena, v->length, int32_t);
+  for (uint32_t i = 0; i < v->length; i++) {
+    const uint32_t slot = own->first_slot + i;
+    const int32_t first = value_at(s, s->outcomes.at[0].at, slot);
+    if (varies(s, slot, first)) {
+      add_column(s, c, (struct ir_start_cell){.variable = v, .index = i}, slot);
+      v->is_chosen = true;
+    } else if (!is_handle(s->model, v, i)) {
+      initial[i] = first;
+    }
+  }
+  v->initial = initial;
+}
+
+static void add_channel(struct setup *s, struct columns *c, const struct ir_channel *channel,
+                        const struct ir_channel *own) {
+  assert(channel->owner == NULL && strcmp(channel->name, own->name) == 0);
+  if (own->capacity == 0 || !varies(s, own->count_slot, 0))
+    return;
+  add_column(s, c, (struct ir_start_cell){.channel = channel, .field = TS_NONE},
+             own->count_slot);
+  for (uint32_t i = 0; i < own->capacity; i++)
+    for (uint32_t f = 0; f < own->n_fields; f++)
+      if (varies(s, ir_channel_cell(own, i, f).slot, 0))
+        add_column(s, c, (struct ir_start_cell){.channel = channel, .index = i, .field = f},
+                   ir_channel_cell(own, i, f).slot);
+}
+
+static void tabulate(struct setup *s) {
+  struct ir_model *m = s->model;
+  const struct ir_model *setup = m->starts.setup;
+  struct columns c = {0};
+  for (uint32_t i = 0; i < setup->n_globals; i++)
+    add_variable(s, &c, m->global[i], setup->global[i]);
+  for (uint32_t i = 0; i < setup->n_channels; i++)
+    add_channel(s, &c, m->channel[i], setup->channel[i]);
+  int32_t *value = ARENA_ARRAY(m->arena, (size_t)s->outcomes.n * c.cell.n + 1, int32_t);
+  m->starts =
+      (struct ir_starts){NULL, s->outcomes.n, c.cell.n, c.cell.at, value, m->starts.fault};
+  for (uint32_t i = 0; i < s->outcomes.n; i++)
+    for (uint32_t k = 0; k < c.cell.n; k++)
+      *value++ = value_at(s, s->outcomes.at[i].at, c.slot.at[k]);
+}
+
+static void close_native(void *native) {
+  native_close(native);
+}
+
+bool starts_find(struct ir_model *m, struct diag *diag) {
+  if (m->starts.setup == NULL)
+    return true;
+  const struct span span = m->starts.setup->active[0]->span;
+  struct native_failure failure;
+  struct native *native =
+      native_open(m->starts.setup, &(struct native_options){.compiler = NATIVE_NONE},
+                  arena_budget(m->arena), &failure);
+  if (native == NULL && failure.is_limit)
+    arena_fail(m->arena);
+  if (native == NULL) {
+    diag_error(diag, span, "'initially' cannot be run: %s", failure.why);
+    return false;
+  }
+  struct setup s = {.model = m, .ts = native_ts(native), .arena = arena_open_nested(m->arena)};
+  arena_at_close(s.arena, close_native, native);
+  const bool fits = search(&s);
+  if (fits) {
+    tabulate(&s);
+  } else {
+    diag_error(diag, span, "'initially' has more than %s",
+               s.states.n > MAX_STATES ? "16,777,216 states" : "1,048,576 outcomes");
+    diag_hint(diag, "let a process make some of its choices in its first steps");
+  }
+  arena_close(s.arena);
+  return fits;
+}
