@@ -62,6 +62,11 @@ void diag_print_lines(const struct diag *, FILE *);
 #define diag_error(diag, ...)   diag_add((diag), DIAG_ERROR, __VA_ARGS__)
 #define diag_warning(diag, ...) diag_add((diag), DIAG_WARNING, __VA_ARGS__)
 
+/* The severity for text that cannot mean what it says, which a tolerant reader accepts. */
+static inline enum diag_severity diag_refusal(bool is_tolerant) {
+  return is_tolerant ? DIAG_WARNING : DIAG_ERROR;
+}
+
 /* The edits (insert, delete, replace, swap neighbours) from one text to the other, within their
  * first DIAG_COMPARED bytes. */
 #define DIAG_COMPARED 200u

@@ -28,6 +28,7 @@ static struct driver *open_pass(struct driver_request request, struct buffers_pa
   }
   d->pass_options = options;
   d->checkpoint.stage.chosen = chosen;
+  d->is_tolerant = earlier != NULL && earlier->loaded.how.is_tolerant;
   d->job.stop.ends_at_overflow =
       has_next ||
       (earlier != NULL && earlier->plan.o->value[OPTION_READING].number == pass.reading);
@@ -187,12 +188,17 @@ static void withdraw_unconfirmed(struct driver *d, const struct driver *unused) 
                   "search, but today's do not confirm that: leave out --resume");
 }
 
-/* A search from the oldest checkpoints goes on under rules that have been corrected since. Its
+/* True if the resumed search has left out accept labels, or has read the model by old rules. */
+static bool follows_old_rules(const struct loaded *l) {
+  const unsigned labels = ts_notes(l->ts->shape)->has_accepting ? IR_REVISION_7 : 0;
+  return ((l->model->revised | labels) & l->model->legacy.unrevised) != 0;
+}
+
+/* A search from an old checkpoint goes on under rules that have been corrected since. Its
  * proofs count only if a fresh check agrees. */
 static void confirm_old_rules(struct driver *d) {
-  const struct ir_model *model = d->loaded.model;
-  if (model == NULL || !(model->revised & model->legacy.unrevised) ||
-      d->summary.shown == NULL || d->job.tasks.n_done == 0)
+  if (d->loaded.model == NULL || d->summary.shown == NULL || d->job.tasks.n_done == 0 ||
+      !follows_old_rules(&d->loaded))
     return;
   struct driver *fresh = check_aside(d->plan.o, d, 0);
   if (fresh == NULL || fresh->outcome->verdict != OUTCOME_VERIFIED)

@@ -35,6 +35,7 @@ struct driver {
   enum option displaces_plan;    /* an option that has turned the plan off, until it is noted */
   bool has_run;
   bool keeps_formula_numbers; /* as in struct legacy */
+  bool is_tolerant;           /* an earlier pass was; see struct language_options */
   const char *no_ranks;
   struct cluster_identity identity;
   /* Under weak memory: */

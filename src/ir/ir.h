@@ -44,7 +44,7 @@ struct ir_model {
   struct arena *arena;
   const char *name; /* file name */
   const char *language;
-  bool no_suspects; /* as in struct language_options */
+  bool no_suspects, is_tolerant; /* as in struct language_options */
   const struct source *source;
   uint64_t hash;    /* covers the text, the options and the invariants */
   bool synchronous; /* all processes move at once (DVE: system sync) */
@@ -169,6 +169,8 @@ void ir_remove_exclusive_checks(struct ir_model *);
 /* The first phase of ir_layout() for a model with instances: decides which templates may occupy
  * each process slot (process_slots.c). It assigns no offsets. */
 void ir_assign_slots(struct ir_model *);
+/* For each pid below IR_MAX_LIVE, false if no instance of the template can have it. */
+const bool *ir_possible_pids(struct ir_model *, const struct ir_process *);
 /* The slots, variables and components of a model with instances (frames.c). ir_frames() returns
  * false if they exceed a limit. */
 struct ir_frames {

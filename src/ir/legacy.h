@@ -19,6 +19,7 @@ enum ir_revision {
   IR_REVISION_4 = 8,
   IR_REVISION_5 = 16, /* concerns weak memory */
   IR_REVISION_6 = 32,
+  IR_REVISION_7 = 64, /* accept labels are checked by default; concerns only checkpoints */
   /* A trail adds half the mask of those that apply to its hash of the model. */
   IR_LATER_REVISIONS =
       IR_REVISION_2 | IR_REVISION_3 | IR_REVISION_4 | IR_REVISION_5 | IR_REVISION_6

@@ -125,6 +125,17 @@ static bool selects(void *context, const char *name, size_t length) {
   return false;
 }
 
+/* If the name is an atom, the formula is refused, so it does no harm that it has been added. */
+static bool declares(void *context, const char *name, bool is_called) {
+  const struct atom_reader *r = context;
+  const struct language_atoms *atoms = r->atoms;
+  if (atoms->declares != NULL && atoms->declares(atoms->context, name, is_called))
+    return true;
+  const struct source *text = source_make(r->arena, "formula", name, (uint32_t)strlen(name));
+  return !is_called && atoms->add(atoms->context, diag_open(r->arena), text,
+                                  (struct span){text, 0, text->length});
+}
+
 static void push(struct arena *arena, struct language_claims *claims, struct claim *claim) {
   claim->first_atom = claims->n_atoms;
   claims->n_atoms += claim->n_atoms;
@@ -136,8 +147,12 @@ static void push(struct arena *arena, struct language_claims *claims, struct cla
 static bool add_formula(struct arena *arena, struct diag *diag, const struct source *source,
                         const struct language_atoms *atoms, struct language_claims *claims) {
   struct atom_reader reading = {.arena = arena, .atoms = atoms};
-  const struct ltl_reader reader = {
-      .atom = read_atom, .context = &reading, .selects = selects, .is_unlimited = true};
+  const struct ltl_reader reader = {.atom = read_atom,
+                                    .context = &reading,
+                                    .is_flat = atoms->is_flat && !atoms->is_tolerant,
+                                    .declares = atoms->is_tolerant ? NULL : declares,
+                                    .selects = selects,
+                                    .is_unlimited = true};
   const struct ltl_formula *f =
       ltl_parse(arena, diag, atoms->expanded != NULL ? atoms->expanded : source, &reader);
   struct premises_atoms copies;
@@ -247,7 +262,7 @@ static void list_conditions(struct arena *arena, const struct language_options *
     const char *text = options->condition[i];
     struct atom_reader reading = {.arena = arena, .atoms = atoms};
     const struct ltl_reader reader = {
-        .atom = read_atom, .context = &reading, .is_flat = atoms->is_flat, .selects = selects};
+        .atom = read_atom, .context = &reading, .selects = selects};
     if (!conditions_exist_in(arena, text))
       continue;
     const struct ltl_formula *f =
@@ -322,6 +337,22 @@ static bool add_condition(void *context, struct diag *diag, const struct source 
   return condition != NULL;
 }
 
+/* True for a local variable, or with `is_called` for a macro. */
+static bool has_name(void *context, const char *name, bool is_called) {
+  const struct ir_context *a = context;
+  struct ir_model *m = a->model;
+  for (uint32_t i = 0; i < m->n_processes && !is_called; i++)
+    for (uint32_t k = 0; k < m->process[i]->n_variables; k++)
+      if (strcmp(m->process[i]->variable[k]->name, name) == 0)
+        return true;
+  if (!is_called || a->language->expand == NULL)
+    return false;
+  const char *test = arena_printf(m->arena, "#ifdef %s\n1\n#endif\n", name);
+  const struct source *text =
+      a->language->expand(m, source_make(m->arena, "", test, (uint32_t)strlen(test)));
+  return text != NULL && text->length > 0;
+}
+
 static bool add_claim(const struct language *language, struct ir_model *model,
                       struct diag *diag, const struct source *source, bool is_formula,
                       enum premises_use premises) {
@@ -331,6 +362,9 @@ static bool add_claim(const struct language *language, struct ir_model *model,
       .add = add_condition,
       .arrows = language->traits & LANGUAGE_ARROWS ? model : NULL,
       .premises = premises,
+      .is_tolerant = model->is_tolerant,
+      .is_flat = (language->traits & LANGUAGE_FLAT_LOGIC) != 0,
+      .declares = has_name,
       .expanded = is_formula ? formula_expand(language, model, source) : NULL};
   struct language_claims claims = {.n_atoms = model->atoms.n, .hash = model->hash};
   if (!read_claims(model->arena, diag, source, &atoms, &claims, is_formula))
@@ -355,11 +389,10 @@ bool language_add_automaton(const struct language *language, struct ir_model *mo
 bool language_add_goals(const struct language *language, struct ir_model *model,
                         struct diag *diag, const struct language_options *options) {
   struct ir_context asking = {language, model};
-  const struct language_atoms atoms = {
-      .context = &asking,
-      .add = add_condition,
-      .arrows = language->traits & LANGUAGE_ARROWS ? model : NULL,
-      .is_flat = (language->traits & LANGUAGE_FLAT_LOGIC) != 0};
+  const struct language_atoms atoms = {.context = &asking,
+                                       .add = add_condition,
+                                       .arrows =
+                                           language->traits & LANGUAGE_ARROWS ? model : NULL};
   struct ir_claims *own = &model->claims;
   struct language_claims claims = {own->at, own->n, own->capacity, model->atoms.n, model->hash};
   if (!read_goals(model->arena, diag, options, &atoms, &claims))

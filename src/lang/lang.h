@@ -25,11 +25,13 @@ struct language_options {
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
   uint32_t n_fixed;              /* the last defines, which the model cannot redefine */
-  bool needs_defines;            /* it is an error if the model overrides one of the others */
   const char *const *include;    /* directories */
   const char *const *claim_file; /* read after the model */
   const char *const *link;       /* files and compiler arguments for embedded C */
   uint32_t n_includes, n_claim_files, n_links;
+  /* Accepts text that cannot mean what it says, such as a -D that the model redefines. For
+   * `cairn spin`, for mutants, and for the commands of trails and checkpoints. */
+  bool is_tolerant;
   bool ignores_xr_xs;
   bool ignores_assertions; /* assertions are evaluated, but never fail */
   bool skips_claims; /* Promela may take no names below as "none", if it has no trace to lose */
@@ -175,7 +177,10 @@ struct language_atoms {
   bool (*add)(void *context, struct diag *, const struct source *text, struct span);
   const struct source *expanded; /* to be parsed in place of the formula's text, or NULL */
   enum premises_use premises;
-  bool is_flat;                  /* the language has LANGUAGE_FLAT_LOGIC */
+  bool is_tolerant; /* as in struct language_options */
+  bool is_flat;     /* the language has LANGUAGE_FLAT_LOGIC */
+  /* Like ltl_reader.declares, for the names that `add` does not take alone. May be NULL. */
+  bool (*declares)(void *context, const char *name, bool is_called);
   const struct ir_model *arrows; /* the model, if it has LANGUAGE_ARROWS; or NULL */
 };
 

@@ -126,6 +126,7 @@ struct options {
   uint32_t n_files;
   const struct cluster *cluster; /* the ranks that share a command's checks; or NULL */
   bool is_for_spin; /* made by `cairn spin`: the model is Promela, and its C code may run */
+  bool is_mutant;   /* made by `cairn mutate` for a changed text */
   char **word;      /* the unparsed arguments of `cairn spin`, NULL-terminated */
   bool wants_help;
   /* with wants_help: the option whose methods are to be listed, or OPTIONS */

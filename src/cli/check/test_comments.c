@@ -39,10 +39,14 @@ static bool ends_with(const char *begin, const char *end, const char *text) {
   return (size_t)(end - begin) >= n && memcmp(end - n, text, n) == 0;
 }
 
-/* The start of the options of a line's first check from `at` on, or NULL. The colon may be
- * missing before an option. */
-static const char *find_options(const char *line, const char *at, const char *end,
-                                const char **closer) {
+struct marked {
+  const char *begin;   /* of the marker; without one, the end of the line */
+  const char *options; /* NULL without a marker */
+  const char *closer;  /* what ends the comment */
+};
+
+/* A line's first check from `at` on. The colon may be missing before an option. */
+static struct marked find_marker(const char *line, const char *at, const char *end) {
   for (; at + strlen(marker) <= end; at++) {
     if ((*at | 0x20) != 'c' || strncasecmp(at, marker, strlen(marker)) != 0)
       continue;
@@ -50,13 +54,13 @@ static const char *find_options(const char *line, const char *at, const char *en
     while (before > line && (before[-1] == ' ' || before[-1] == '\t'))
       before--;
     after += strspn(after, " \t");
-    *closer = ends_with(line, before, "<?") ? "?>" : "*/";
-    const bool begins = before == line || **closer == '?' || ends_with(line, before, "*") ||
+    const bool is_xml = ends_with(line, before, "<?");
+    const bool begins = before == line || is_xml || ends_with(line, before, "*") ||
                         ends_with(line, before, "//");
     if (begins && (*after == ':' || *after == '-'))
-      return after + (*after == ':' ? 1 : 0);
+      return (struct marked){at, after + (*after == ':' ? 1 : 0), is_xml ? "?>" : "*/"};
   }
-  return NULL;
+  return (struct marked){.begin = end};
 }
 
 /* The options from *at to the end of their comment or line, to which *at is moved. */
@@ -272,24 +276,43 @@ static void add_line(struct arena *arena, const struct options *command, const c
   }
 }
 
+/* A check that is not run must not pass, so it counts as an invalid one. */
+static void add_near_miss(struct arena *arena, const struct options *command, const char *path,
+                          const char *label, struct children *all) {
+  struct options *o = parse(arena, command->program, (struct words){0}, path);
+  o->problem[0] = '\0';
+  options_fail(o,
+               "this line is not run: begin a comment, or a line of one, with '%s:', or "
+               "reword it if it is no check",
+               marker);
+  o->operand[0] = path;
+  add_check(arena, (struct child){.o = o, .label = label, .words = ""}, NULL, all);
+}
+
+static const char *label_of(struct arena *arena, const char *path, uint32_t index) {
+  return printable(arena_printf(arena, "%s:%u", path, index + 1));
+}
+
 const char *test_comments_read(struct arena *arena, const struct options *command,
                                const char *path, struct children *all) {
   struct arena *scratch = arena_open_nested(arena);
   const char *why = NULL;
   const struct source *source = source_read(scratch, path, &why);
   for (uint32_t i = 0; source != NULL && i < source->n_lines; i++) {
-    const char *line = source->text + source->line[i];
-    const char *end = line + strcspn(line, "\r\n"), *closer = NULL;
-    if (find_options(line, line, end, &closer) == NULL &&
-        is_nearly_check(arena_text(scratch, line, (size_t)(end - line))))
-      fprintf(stderr,
-              "%s: warning: this line is not run: a check begins its comment with '%s:'\n",
-              printable(arena_printf(scratch, "%s:%u", path, i + 1)), marker);
-    for (const char *at = line; (at = find_options(line, at, end, &closer)) != NULL;) {
-      const struct child check = {.label = printable(arena_printf(arena, "%s:%u", path, i + 1)),
-                                  .words = take_options(arena, &at, end, closer)};
+    const char *line = source->text + source->line[i], *at = line;
+    const char *end = line + strcspn(line, "\r\n");
+    bool has_near_miss = false;
+    for (;;) {
+      const struct marked next = find_marker(line, at, end);
+      has_near_miss |= is_nearly_check(arena_text(scratch, at, (size_t)(next.begin - at)));
+      if ((at = next.options) == NULL)
+        break;
+      const struct child check = {.label = label_of(arena, path, i),
+                                  .words = take_options(arena, &at, end, next.closer)};
       add_line(arena, command, path, check, at == end && is_continued(end), all);
     }
+    if (has_near_miss)
+      add_near_miss(arena, command, path, label_of(arena, path, i), all);
   }
   why = source != NULL ? NULL : arena_text(arena, why, strlen(why));
   arena_close(scratch);

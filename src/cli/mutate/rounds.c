@@ -98,6 +98,7 @@ static bool start_child(struct campaign *c, struct mutant_check *k) {
   struct arena *files = arena_open_nested(c->loaded.arena);
   mutant_give_files(own->parsed, files, &k->options, detects ? change->detected : change->span,
                     detects ? change->detector : change->text);
+  k->options.is_mutant = true;
   k->options.value[OPTION_MUTANT].text =
       mutant_marks(files, own->parsed, k->mutant->in_check[i]);
   k->child.wants_trail = !detects && !loaded_runs_c(&own->parsed->loaded);

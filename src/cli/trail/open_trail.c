@@ -346,6 +346,7 @@ static bool take_options(struct open_trail *s) {
   }
   loaded_read_options(s->loaded, &s->merged);
   const char *claim = s->file.claim == NULL ? "" : s->file.claim;
+  s->loaded->how.is_tolerant = true;
   s->loaded->how.acceptance = s->file.acceptance || strcmp(claim, "acceptance") == 0;
   s->loaded->how.progress = s->file.progress || strcmp(claim, "progress") == 0;
   return true;

@@ -87,6 +87,14 @@ static bool add_claims(struct loaded *l, const char **unreadable) {
   return language_add_goals(l->language, l->model, l->diag, &l->how);
 }
 
+/* True if checking the accept labels may have added anything to the model. */
+static bool has_acceptance(const struct ir_model *m) {
+  for (uint32_t i = 0; i < m->claims.n; i++)
+    if (m->claims.at[i].kind == CLAIM_ACCEPTANCE)
+      return true;
+  return m->n_unchecked > 0;
+}
+
 /* Sets l->model, or l->ts if the language builds that itself. False after errors, which are in
  * l->diag, or in *unreadable if they concern a file as a whole. The arena must be guarded. */
 static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t n,
@@ -103,6 +111,8 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
     l->model->hash = hash_included(l, l->model->hash);
     l->model->legacy = l->how.legacy;
     exempt_mark(l);
+    if (loaded_implies_acceptance(l->o) && !has_acceptance(l->model))
+      l->how.acceptance = false; /* so that trails do not record it */
   }
   for (uint32_t i = 0; fine && i < n; i++) {
     struct source *text =
@@ -299,6 +309,11 @@ static bool may_skip_claims(const struct options *o) {
          (v[OPTION_REDUCE].given || !loaded_is_manual(o));
 }
 
+bool loaded_implies_acceptance(const struct options *o) {
+  return o->command == COMMAND_CHECK && !o->is_for_spin && !o->value[OPTION_PROPERTY].given &&
+         !o->value[OPTION_CLAIM].given;
+}
+
 void loaded_read_options(struct loaded *l, const struct options *o) {
   const struct option_value *v = o->value;
   const char **define = texts(l, o, OPTION_DEFINE, &l->how.n_defines);
@@ -322,12 +337,14 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->how.skips_claims = may_skip_claims(o);
   l->how.formula = texts(l, o, OPTION_LTL, &l->how.n_formulas);
   l->how.premises = l->weak.model == TS_SC ? PREMISES_AS_PAIRS : PREMISES_TRANSLATED;
-  l->how.acceptance = (v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) != 0;
+  l->how.acceptance =
+      (v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) != 0 || loaded_implies_acceptance(o);
   l->how.progress = (v[OPTION_PROPERTY].number & OPTIONS_PROGRESS) != 0;
   l->how.sends_may_lose = v[OPTION_SEND_FULL].number == OPTIONS_LOSE;
   l->how.token_bits = 8u << v[OPTION_TOKEN_BITS].number; /* 8, 16, 32 in this order */
   l->how.end_needs_empty = v[OPTION_END_QUEUES].number == OPTIONS_EMPTY;
   l->how.allow_c = v[OPTION_ALLOW_C].given || o->is_for_spin;
+  l->how.is_tolerant = o->is_for_spin || o->is_mutant;
   l->how.as_spin = v[OPTION_SPIN].given;
   l->how.compiler = compiler_of(o);
   l->how.no_remarks = (v[OPTION_WARN].number & OPTIONS_WARN_NO_SPIN) != 0;

@@ -57,6 +57,8 @@ void loaded_print_diag(const struct loaded *, const struct diag *);
 
 /* Whether text on this stream is to be coloured. */
 bool loaded_color(const struct options *, FILE *);
+/* True if the command checks the accept labels of a model without naming them. */
+bool loaded_implies_acceptance(const struct options *);
 /* True if the options rule out the automatic plan, whatever the model. */
 bool loaded_is_manual(const struct options *);
 

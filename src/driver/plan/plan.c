@@ -1,13 +1,14 @@
 /* plan.c - which searches answer a request, and with which methods. See plan.h.
  *
  * Without --claim and --property, everything that the model specifies is checked: its safety
- * properties, then each of its claims.
+ * properties, then each of its claims, then its accept labels.
  *
  * A claim stops following runs that cannot violate it, so its search may miss safety errors.
  * With --ltl or --invariant a safety search is therefore implied.
  */
 #include "driver/plan/plan.h"
 #include "driver/load/claim_names.h"
+#include "driver/load/loader.h"
 #include "driver/methods/reductions.h"
 
 #include "base/bits.h"
@@ -31,7 +32,7 @@ static bool is_chosen(const struct options *o, const struct claim *claim) {
   const uint64_t runs = requested_liveness(o);
   const bool named = o->value[OPTION_CLAIM].given;
   if (claim->kind == CLAIM_ACCEPTANCE)
-    return (runs & OPTIONS_ACCEPTANCE) != 0;
+    return (runs & OPTIONS_ACCEPTANCE) != 0 || loaded_implies_acceptance(o);
   if (claim->kind == CLAIM_PROGRESS)
     return (runs & OPTIONS_PROGRESS) != 0;
   if (claim->is_requested)

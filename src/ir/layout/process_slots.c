@@ -135,19 +135,25 @@ static const struct ir_value *common_arguments(const struct instance_counts *l, 
   return all;
 }
 
-/* Lets each template that is ever run occupy every process slot from `fixed` on. Slot 0 is
+/* No `run` fills the slot of an initial process that cannot end, or one below it. Slot 0 is
  * excluded, since the process that executes a `run` has a lower number than the new one. */
+static uint32_t first_free_slot(const struct ir_model *m) {
+  uint32_t first = 1;
+  for (uint32_t i = 0; i < m->n_active; i++)
+    if (!m->active[i]->can_end)
+      first = i + 1;
+  return first;
+}
+
+/* Lets each template that is ever run occupy every process slot that may be free. */
 static void assign_anywhere(const struct instance_counts *l) {
   struct ir_model *m = l->model;
-  uint32_t fixed = 0;
-  for (uint32_t i = 0; i < m->n_active; i++) {
+  const uint32_t first = first_free_slot(m);
+  for (uint32_t i = 0; i < m->n_active; i++)
     add_instance(m, i, m->active[i], NULL);
-    if (!m->active[i]->can_end)
-      fixed = i + 1;
-  }
   for (uint32_t q = 0; q < m->n_processes; q++) {
     const struct ir_value *arguments = l->run[q] ? common_arguments(l, q) : NULL;
-    for (uint32_t i = fixed ? fixed : 1; l->run[q] && i < m->n_slots; i++)
+    for (uint32_t i = first; l->run[q] && i < m->n_slots; i++)
       add_instance(m, i, m->process[q], arguments);
   }
 }
@@ -268,7 +274,7 @@ static void number_variables(const struct ir_model *m) {
 }
 
 /* Bounds other than IR_LIVE_TIGHT track no globals; they reproduce the layout of old trails. */
-void ir_assign_slots(struct ir_model *m) {
+static struct instance_counts count_all(struct ir_model *m) {
   number_variables(m);
   uint32_t n = m->n_processes;
   struct instance_counts l = {.model = m,
@@ -280,16 +286,56 @@ void ir_assign_slots(struct ir_model *m) {
                                             : ARENA_NEW(m->arena, struct spawn_globals);
   for (uint32_t p = 0; p < n; p++) {
     l.spawns[p] = spawn_analyse(m, m->process[p], globals);
-    m->process[p]->n_instances = 0;
     m->process[p]->can_end = l.spawns[p]->control->can_end;
   }
   count_instances(&l);
-  uint32_t runner = only_runner(&l);
-  m->max_slots = m->n_active;
-  if (runner != UINT32_MAX)
-    m->max_slots = bounded_add(m->n_active, l.spawns[runner]->max_runs);
-  else if (l.total > m->n_active)
-    m->max_slots = l.total;
+  return l;
+}
+
+static uint32_t bound_slots(const struct instance_counts *l, uint32_t runner) {
+  const uint32_t n_active = l->model->n_active;
+  return runner != UINT32_MAX ? bounded_add(n_active, l->spawns[runner]->max_runs)
+                              : MAX_OF(l->total, n_active);
+}
+
+/* Marks the slots that a `run` of template q may fill. They lie above the first initial process
+ * that runs any other. */
+static void mark_runs(const struct instance_counts *l, uint32_t q, bool *possible) {
+  const struct ir_model *m = l->model;
+  const uint32_t runner = only_runner(l), end = bound_slots(l, runner);
+  if (runner != UINT32_MAX) {
+    const struct spawn_run *run = l->spawns[runner]->run;
+    for (uint32_t k = 0; m->n_active + k < end; k++)
+      possible[m->n_active + k] = run[k].may_be != NULL && run[k].may_be[q];
+    return;
+  }
+  bool fits[IR_MAX_LIVE] = {false};
+  struct spawn_globals *globals = spawn_globals(m, true);
+  globals->goal = m->process[q];
+  const bool is_known = find_slots(l, globals, fits);
+  uint32_t creator = 0;
+  while (creator < m->n_active && !l->spawns[m->active[creator]->index]->any)
+    creator++;
+  for (uint32_t i = MAX_OF(first_free_slot(m), creator + 1); i < end; i++)
+    possible[i] = !is_known || fits[i];
+}
+
+const bool *ir_possible_pids(struct ir_model *m, const struct ir_process *p) {
+  const struct instance_counts l = count_all(m);
+  bool *possible = ARENA_ARRAY(m->arena, IR_MAX_LIVE, bool);
+  if (l.run[p->index])
+    mark_runs(&l, p->index, possible);
+  for (uint32_t i = 0; i < m->n_active; i++)
+    possible[i] |= m->active[i] == p;
+  return possible;
+}
+
+void ir_assign_slots(struct ir_model *m) {
+  const struct instance_counts l = count_all(m);
+  const uint32_t n = m->n_processes, runner = only_runner(&l);
+  for (uint32_t p = 0; p < n; p++)
+    m->process[p]->n_instances = 0;
+  m->max_slots = bound_slots(&l, runner);
   m->n_slots = m->wanted_slots > 0 ? m->wanted_slots : initial_slot_count(m);
   m->n_slots = MAX_OF(m->n_slots, m->n_active);
   m->n_slots = MIN_OF(m->n_slots, m->max_slots);

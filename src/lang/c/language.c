@@ -17,6 +17,7 @@
 #include "foreign/foreign.h"
 
 #include <string.h>
+#include <strings.h>
 #include <xxhash.h>
 
 struct c_reader {
@@ -84,19 +85,59 @@ static const char *closest(struct arena *arena, const struct source *source, con
       *ARENA_PUSH(arena, &names) =
           arena_text(arena, source->text + word.begin, word.end - word.begin);
   }
+  for (uint32_t i = 0; i < names.n; i++)
+    if (strcasecmp(names.at[i], name) == 0)
+      return names.at[i];
   return diag_closest(name, names.at, names.n);
 }
 
-/* Warns if the text never uses the name in `define` ("NAME=VALUE"), and suggests a similar
- * one. */
-static void c_warn_of_unused(struct arena *arena, struct diag *diag,
-                             const struct source *source, const char *define) {
-  const char *name = arena_text(arena, define, strcspn(define, "="));
+/* The name in a #define that no condition encloses, or an empty span. */
+static struct span find_definition(const struct source *source, const char *name) {
+  uint32_t depth = 0;
+  for (uint32_t i = 0; i < source->n_lines; i++) {
+    const char *at = source->text + source->line[i];
+    at += strspn(at, " \t");
+    if (*at != '#')
+      continue;
+    at += 1 + strspn(at + 1, " \t");
+    depth += strncmp(at, "if", 2) == 0 ? 1 : 0;
+    depth -= strncmp(at, "endif", 5) == 0 && depth > 0 ? 1 : 0;
+    if (depth > 0 || strncmp(at, "define", 6) != 0)
+      continue;
+    at += 6 + strspn(at + 6, " \t");
+    const uint32_t begin = (uint32_t)(at - source->text), length = (uint32_t)strlen(name);
+    if (ascii_word_length(at) == length && memcmp(at, name, length) == 0)
+      return (struct span){source, begin, begin + length};
+  }
+  return (struct span){0};
+}
+
+/* True if the line has nothing but the value, and perhaps a comment, from `at` on. */
+static bool has_value(const char *at, const char *value) {
+  at += strspn(at, " \t");
+  if (strncmp(at, value, strlen(value)) != 0)
+    return false;
+  at += strlen(value) + strspn(at + strlen(value), " \t");
+  return strcspn(at, "\r\n") == 0 || strncmp(at, "/*", 2) == 0 || strncmp(at, "//", 2) == 0;
+}
+
+/* Reports if `define` ("NAME=VALUE") has no effect: the text redefines the name, has it in
+ * another case, or never uses it. */
+static void check_define(struct arena *arena, struct diag *diag, const struct source *source,
+                         const char *define, enum diag_severity refusal) {
+  const size_t length = strcspn(define, "=");
+  const char *name = arena_text(arena, define, length);
+  const struct span own = find_definition(source, name);
+  if (own.source != NULL &&
+      !has_value(source->text + own.end, define[length] == '=' ? define + length + 1 : "1")) {
+    diag_add(diag, refusal, own, "'%s' is redefined: this overrides -D %.100s", name, define);
+    diag_hint(diag, "for a default, put the definition between #ifndef %s and #endif", name);
+  }
   if (has_word(source, name) || has_own_headers(source))
     return;
   const char *other = closest(arena, source, name);
-  diag_warning(diag, (struct span){0}, "-D %s has no effect: the model never uses the name",
-               name);
+  diag_add(diag, other != NULL && strcasecmp(other, name) == 0 ? refusal : DIAG_WARNING,
+           (struct span){0}, "-D %s has no effect: the model never uses the name", name);
   if (other != NULL)
     diag_hint(diag, "did you mean '%s'?", other);
 }
@@ -176,8 +217,10 @@ static struct ts *c_open(struct arena *arena, struct diag *diag, const struct so
     r.claims.hash =
         XXH3_64bits_withSeed(r.options->define[i], strlen(r.options->define[i]), r.claims.hash);
   add_expressions(&r, expression, n);
-  const struct language_atoms atoms = {
-      .context = &r, .add = add_atom, .premises = r.options->premises};
+  const struct language_atoms atoms = {.context = &r,
+                                       .add = add_atom,
+                                       .premises = r.options->premises,
+                                       .is_tolerant = r.options->is_tolerant};
   if (!language_read_claims(arena, diag, r.options, &atoms, &r.claims))
     return NULL;
   const struct foreign_request request = {.source = source,
@@ -190,8 +233,9 @@ static struct ts *c_open(struct arena *arena, struct diag *diag, const struct so
                                           .hash = r.claims.hash};
   struct foreign *f = foreign_open(arena, diag, &request);
   for (uint32_t i = 0; i < r.options->n_defines && !request.is_object; i++)
-    c_warn_of_unused(arena, diag, source, r.options->define[i]);
-  if (f == NULL || !compile_expressions(&r, f->model))
+    check_define(arena, diag, source, r.options->define[i],
+                 diag_refusal(r.options->is_tolerant));
+  if (f == NULL || diag_errors(diag) > 0 || !compile_expressions(&r, f->model))
     return NULL;
   foreign_finish(f, arena, &r.properties);
   return &f->ts;

@@ -61,16 +61,17 @@ static void lower_claims(struct dve_lower *l, const struct dve_file *file, bool 
         TS_UNCHECKED_ACCEPTANCE, arena_printf(l->arena, "what processes accept (%s)", why)};
 }
 
-/* In a synchronous system all processes move at once, and channel operations are ignored. */
-static void warn_of_syncs(struct dve_lower *l, const struct dve_file *file) {
-  bool warned = false;
+/* In a synchronous system all processes move at once, and channel operations have no effect. */
+static void check_syncs(struct dve_lower *l, const struct dve_file *file) {
   for (uint32_t i = 0; i < file->processes.n; i++) {
     struct dve_transitions *list = &file->processes.at[i]->transitions;
     for (uint32_t j = 0; j < list->n; j++) {
-      if (list->at[j].sync != IR_NO_SYNC && !warned)
-        diag_warning(l->diag, list->at[j].sync_span,
-                     "channel operations are ignored in a synchronous system");
-      warned |= list->at[j].sync != IR_NO_SYNC;
+      if (list->at[j].sync == IR_NO_SYNC)
+        continue;
+      diag_add(l->diag, diag_refusal(l->model->is_tolerant), list->at[j].sync_span,
+               "channel operations have no effect in a synchronous system");
+      diag_hint(l->diag, "leave them out, or write 'system async;'");
+      return;
     }
   }
 }
@@ -98,6 +99,7 @@ struct ir_model *dve_lower_file(struct arena *arena, struct diag *diag,
   model->name = source->name;
   model->language = "dve";
   model->no_suspects = options != NULL && options->no_suspects;
+  model->is_tolerant = options != NULL && options->is_tolerant;
   model->source = source;
   model->synchronous = file->synchronous;
   model->global = dve_lower_variables(&l, &file->variables, NULL, &model->n_globals);
@@ -110,8 +112,8 @@ struct ir_model *dve_lower_file(struct arena *arena, struct diag *diag,
     return NULL;
   lower_claims(&l, file, options != NULL && options->acceptance);
   if (file->synchronous)
-    warn_of_syncs(&l, file);
+    check_syncs(&l, file);
   else
     dve_check_handshakes(&l);
-  return model;
+  return diag_errors(diag) > errors ? NULL : model;
 }

@@ -7,6 +7,8 @@
  */
 #include "lang/dve/parser.h"
 
+#include "lang/ltl/mistakes.h"
+
 #include <string.h>
 
 struct binary {
@@ -223,6 +225,17 @@ static struct dve_expr *join(struct dve_parser *p, enum ir_expr_kind op, struct 
   return check_height(p, e);
 }
 
+/* On the command line, `and` beside `or` needs parentheses, since --ltl follows C. */
+static bool check_grouping(struct dve_parser *p, enum ir_expr_kind op,
+                           const struct dve_expr *left) {
+  if (p->model == NULL || p->model->is_tolerant || (op != IR_AND && op != IR_OR) ||
+      left->form != DVE_FORM_CHAIN || left->op == op || left->parenthesised)
+    return true;
+  if (DVE_PARSE_ERROR(p, dve_token_span(p), LTL_MIXED))
+    ltl_hint_at_grouping(p->diag);
+  return false;
+}
+
 /* Parses an expression whose operators have precedence `level` or higher. */
 static struct dve_expr *parse_level(struct dve_parser *p, uint8_t level) {
   struct dve_expr *left = parse_unary(p);
@@ -231,6 +244,8 @@ static struct dve_expr *parse_level(struct dve_parser *p, uint8_t level) {
         binaries[dve_at(p, DVE_ARROW) && p->model != NULL ? DVE_IMPLY : p->token.kind];
     if (found.level < level)
       return left;
+    if (!check_grouping(p, (enum ir_expr_kind)found.op, left))
+      return NULL;
     dve_advance(p);
     struct dve_expr *right = parse_level(p, (uint8_t)(found.level + 1));
     if (right == NULL)

@@ -27,6 +27,7 @@ struct parser {
   uint32_t depth;
   enum ltl_mode mode;
   bool has_regrouped; /* Spin's left-to-right grouping differed from the usual one somewhere */
+  bool has_hint;      /* the error has one */
   uint64_t enclosed;  /* the atoms that brackets made of a whole group, one bit each */
 };
 
@@ -53,6 +54,32 @@ static bool has_members(const struct parser *p, uint32_t end) {
          p->reader->selects(p->reader->context, text + begin, end - begin);
 }
 
+static bool begins_operand(struct ltl_token t) {
+  return t.kind == LTL_T_WORD || t.kind == LTL_T_QUOTED || t.kind == LTL_T_OPEN ||
+         t.kind == LTL_T_NOT || t.kind == LTL_T_UNARY;
+}
+
+/* True if the operator `t`, which follows the offset `from`, is a name to Spin's -f, and cannot
+ * be an operator here. */
+static bool is_name_to_spin(const struct parser *p, uint32_t from, struct ltl_token t) {
+  static const char *const word[] = {"W",       "weakuntil",  "stronguntil", "release",
+                                     "implies", "equivalent", "next"};
+  bool is_listed = false;
+  for (size_t i = 0; i < COUNT_OF(word); i++)
+    is_listed |= ltl_token_is(p->source, t, word[i]);
+  if (!is_listed)
+    return false;
+  const char *text = p->source->text;
+  const struct ltl_token next = ltl_token_at(p->source, t.end);
+  const bool has_right = begins_operand(next) || ltl_token_is(p->source, next, "{") ||
+                         (t.kind == LTL_T_UNARY && ltl_token_is(p->source, next, "~"));
+  const bool has_left =
+      from > 0 &&
+      (ascii_is_name_part(text[from - 1]) || strchr(")]}", text[from - 1]) != NULL) &&
+      !(from > 1 && text[from - 2] == '[' && text[from - 1] == ']');
+  return !has_right || (t.kind == LTL_T_BINARY && !has_left);
+}
+
 /* Like ltl_token_at(). If there is no model whose names they could be, G and F before an
  * operand are operators, as in GF a. */
 static struct ltl_token token_at(const struct parser *p, uint32_t from) {
@@ -60,11 +87,10 @@ static struct ltl_token token_at(const struct parser *p, uint32_t from) {
   const char *text = p->source->text + t.begin;
   if (ltl_token_is(p->source, t, "->") && has_members(p, from))
     return (struct ltl_token){LTL_T_JOIN, LTL_TRUE, t.begin, t.end};
-  if (p->reader != NULL || t.kind != LTL_T_WORD || strspn(text, "GFX") != t.end - t.begin)
-    return t;
-  const enum ltl_token_kind next = ltl_token_at(p->source, t.end).kind;
-  if (next != LTL_T_WORD && next != LTL_T_QUOTED && next != LTL_T_OPEN && next != LTL_T_NOT &&
-      next != LTL_T_UNARY)
+  if (p->mode == LTL_AS_SPIN && is_name_to_spin(p, from, t))
+    return (struct ltl_token){LTL_T_WORD, LTL_TRUE, t.begin, t.end};
+  if (p->reader != NULL || t.kind != LTL_T_WORD || strspn(text, "GFX") != t.end - t.begin ||
+      !begins_operand(ltl_token_at(p->source, t.end)))
     return t;
   const enum ltl_op op = *text == 'G' ? LTL_ALWAYS : *text == 'F' ? LTL_EVENTUALLY : LTL_NEXT;
   return (struct ltl_token){LTL_T_UNARY, op, t.begin, t.begin + 1};
@@ -278,7 +304,7 @@ static struct ltl_node *parse_enclosed_atom(struct parser *p, struct ltl_token c
 
 static struct ltl_node *parse_operand(struct parser *p);
 
-static int precedence(const struct parser *p, enum ltl_op op) {
+static int precedence(enum ltl_op op) {
   switch (op) {
   case LTL_IMPLIES:
   case LTL_EQUIVALENT:
@@ -286,7 +312,7 @@ static int precedence(const struct parser *p, enum ltl_op op) {
   case LTL_OR:
     return 2;
   case LTL_AND:
-    return p->reader != NULL && p->reader->is_flat ? 2 : 3;
+    return 3;
   default:
     return 4;
   }
@@ -296,10 +322,10 @@ static struct ltl_node *parse_binary(struct parser *p, int min_precedence) {
   const uint32_t begin = p->token.begin;
   struct ltl_node *left = parse_operand(p);
   while (left != NULL && p->token.kind == LTL_T_BINARY &&
-         precedence(p, p->token.op) >= min_precedence) {
+         precedence(p->token.op) >= min_precedence) {
     const enum ltl_op op = p->token.op;
     consume(p);
-    const struct ltl_node *right = parse_binary(p, precedence(p, op) + 1);
+    const struct ltl_node *right = parse_binary(p, precedence(op) + 1);
     left = right == NULL ? NULL : make_operator(p, op, left, right, begin);
   }
   return left;
@@ -309,15 +335,15 @@ static struct ltl_node *parse_binary(struct parser *p, int min_precedence) {
  */
 static struct ltl_node *parse_formula(struct parser *p) {
   if (p->mode != LTL_AS_SPIN)
-    return parse_binary(p, precedence(p, LTL_IMPLIES));
+    return parse_binary(p, precedence(LTL_IMPLIES));
   const uint32_t begin = p->token.begin;
-  struct ltl_node *left = parse_binary(p, precedence(p, LTL_UNTIL));
+  struct ltl_node *left = parse_binary(p, precedence(LTL_UNTIL));
   bool is_regrouped = false;
   for (enum ltl_op last = LTL_AND; left != NULL && p->token.kind == LTL_T_BINARY;) {
-    is_regrouped |= precedence(p, p->token.op) > precedence(p, last);
+    is_regrouped |= precedence(p->token.op) > precedence(last);
     last = p->token.op;
     consume(p);
-    const struct ltl_node *right = parse_binary(p, precedence(p, LTL_UNTIL));
+    const struct ltl_node *right = parse_binary(p, precedence(LTL_UNTIL));
     left = right == NULL ? NULL : make_operator(p, last, left, right, begin);
   }
   if (left != NULL && is_regrouped) {
@@ -375,8 +401,27 @@ static bool classify_group(struct parser *p, struct ltl_token t, bool *formula) 
   return true;
 }
 
+/* Rejects a unary operator that is also a name of the model, unless what follows can only be
+ * its operand. `next - 1` could be either. */
+static bool check_operator_word(struct parser *p) {
+  const struct ltl_token t = p->token, next = token_after(p, t);
+  if (p->reader == NULL || p->reader->declares == NULL ||
+      !ascii_is_name_part(p->source->text[t.begin]) ||
+      (begins_operand(next) && next.kind != LTL_T_OPEN))
+    return true;
+  const char *word = arena_text(p->arena, p->source->text + t.begin, t.end - t.begin);
+  if (!p->reader->declares(p->reader->context, word, next.kind == LTL_T_OPEN))
+    return true;
+  diag_error(p->diag, span_of(p, t.begin, t.end), LTL_DECLARED, word);
+  ltl_hint_at_declared(p->diag, word);
+  p->has_hint = true;
+  return false;
+}
+
 static struct ltl_node *parse_unary(struct parser *p, enum ltl_op op) {
   const uint32_t begin = p->token.begin;
+  if (!check_operator_word(p))
+    return NULL;
   consume(p);
   const struct ltl_node *a = parse_operand(p);
   return a == NULL ? NULL : make_operator(p, op, a, NULL, begin);
@@ -441,6 +486,41 @@ static struct ltl_node *parse_operand(struct parser *p) {
   return node;
 }
 
+/* LTL_AND or LTL_OR for these operators, also as words of an expression; otherwise LTL_TRUE. */
+static enum ltl_op junction_of(const struct parser *p, struct ltl_token t) {
+  if (t.kind == LTL_T_BINARY && (t.op == LTL_AND || t.op == LTL_OR))
+    return t.op;
+  return ltl_token_is(p->source, t, "and")  ? LTL_AND
+         : ltl_token_is(p->source, t, "or") ? LTL_OR
+                                            : LTL_TRUE;
+}
+
+/* Rejects "and" and "or" in one pair of brackets, unless an arrow or a temporal operator stands
+ * between them. The formula has been parsed, so its brackets match. */
+static bool check_grouping(const struct parser *p) {
+  struct {
+    enum ltl_op *at;
+    uint32_t n, capacity;
+  } last = {0}; /* by depth */
+  *ARENA_PUSH(p->arena, &last) = LTL_TRUE;
+  for (struct ltl_token t = token_at(p, 0); t.kind != LTL_T_END; t = token_after(p, t)) {
+    const enum ltl_op op = junction_of(p, t), before = last.at[last.n - 1];
+    if (op != LTL_TRUE && before != LTL_TRUE && op != before) {
+      diag_error(p->diag, span_of(p, t.begin, t.end), LTL_MIXED);
+      ltl_hint_at_grouping(p->diag);
+      return false;
+    }
+    if (t.kind == LTL_T_OPEN || t.kind == LTL_T_LBRACKET)
+      *ARENA_PUSH(p->arena, &last) = LTL_TRUE;
+    else if ((t.kind == LTL_T_CLOSE || t.kind == LTL_T_RBRACKET) && last.n > 1)
+      last.n--;
+    else if (op != LTL_TRUE || t.kind == LTL_T_BINARY || t.kind == LTL_T_UNARY ||
+             ltl_token_is(p->source, t, "imply"))
+      last.at[last.n - 1] = op;
+  }
+  return true;
+}
+
 /* Warns of likely mistakes: Spin's grouping, `[] p -> q` for `[] (p -> q)`, and, if no model
  * checks the atoms, one that looks like a formula in another notation, such as a & b. */
 static void warn(const struct parser *p, const struct ltl_node *root) {
@@ -476,10 +556,12 @@ struct ltl_formula *ltl_parse_as(enum ltl_mode mode, struct arena *arena, struct
   if (root != NULL && p.token.kind != LTL_T_END)
     root = report_expected(&p, p.token, "an operator");
   if (root == NULL) {
-    if (!ltl_hint_at_arrows(diag, source) && reader != NULL)
+    if (!p.has_hint && !ltl_hint_at_arrows(diag, source) && reader != NULL)
       ltl_hint_at_words(diag, source);
     return NULL;
   }
+  if (reader != NULL && reader->is_flat && !check_grouping(&p))
+    return NULL;
   warn(&p, root);
   p.formula->root = root;
   return p.formula;

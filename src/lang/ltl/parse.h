@@ -22,7 +22,10 @@ struct ltl_reader {
    * expressions get the same one. Returns false after reporting an error. */
   bool (*atom)(void *context, struct diag *, struct span, uint32_t *number);
   void *context;
-  bool is_flat; /* && and || have equal precedence, as in DVE */
+  bool is_flat; /* "and" beside "or" is an error, since the language groups them otherwise */
+  /* True if the model has this name; with `is_called`, as a macro with arguments. The operator
+   * of that name is then an error where the name could be meant. May be NULL. */
+  bool (*declares)(void *context, const char *name, bool is_called);
   /* True if "->" after this name selects a member, and is no implication. May be NULL. */
   bool (*selects)(void *context, const char *name, size_t length);
   bool is_unlimited; /* there may be more than LTL_ATOMS, which ltl_formula does not list */
@@ -35,7 +38,8 @@ enum ltl_mode {
   LTL_BRACES,
   /* As Spin reads the formula of -f and -F. && || -> and <-> have equal precedence, with a
      warning where that matters. An operand in parentheses is one atom if it contains && || or !
-     and is a Promela expression. A reader gets the expressions unchecked. */
+     and is a Promela expression. A reader gets the expressions unchecked. The operators that
+     Spin lacks there, such as W, are names unless they stand between operands. */
   LTL_AS_SPIN
 };
 

@@ -30,8 +30,10 @@ static bool add_atom(void *context, struct diag *diag, const struct source *text
                      struct span span) {
   struct atom_reader *r = context;
   (void)span;
-  (void)diag; /* the scope has the same one */
+  struct diag *own = r->scope->diag;
+  r->scope->diag = diag;
   const struct net_term *term = net_scope_parse(r->scope, text);
+  r->scope->diag = own;
   if (term != NULL)
     *ARENA_PUSH(r->scope->arena, &r->atoms) = (struct net_atom){text->text, term};
   return term != NULL;
@@ -42,8 +44,10 @@ static bool add_atom(void *context, struct diag *diag, const struct source *text
 static bool claims_read(struct net_scope *scope, const struct language_options *how,
                         struct net *net, struct net_options *options) {
   struct atom_reader r = {.scope = scope};
-  const struct language_atoms atoms = {
-      .context = &r, .add = add_atom, .premises = how->premises};
+  const struct language_atoms atoms = {.context = &r,
+                                       .add = add_atom,
+                                       .premises = how->premises,
+                                       .is_tolerant = how->is_tolerant};
   struct language_claims claims = {.hash = net->hash};
   if (!language_read_claims(scope->arena, scope->diag, how, &atoms, &claims))
     return false;

@@ -78,10 +78,12 @@ static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
   struct promela_expr *tree = promela_read_condition(l->model, diag, source);
   if (tree == NULL || diag_errors(diag) > errors)
     return NULL;
+  lower_mark_idle(tree, false);
   struct ir_expr *value = lower_expr(l, tree);
   lower_unhide(l, value);
   lower_resolve_c(l);
   lower_features(l);
+  lower_check_pids(l);
   return diag_errors(diag) > errors ? NULL : value;
 }
 

@@ -251,6 +251,7 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
   model->tree = arena_open_nested(arena);
   model->source = source;
   model->as_spin = options->as_spin;
+  model->is_tolerant = options->is_tolerant;
   model->unrevised = options->legacy.unrevised;
   model->no_remarks = options->no_remarks;
   model->no_suspects = options->no_suspects;
@@ -269,7 +270,7 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
                                                 .n_fixed = options->n_fixed,
                                                 .origins = p->origins,
                                                 .has_old_scopes = &p->has_old_scopes,
-                                                .needs_defines = options->needs_defines,
+                                                .needs_defines = !options->is_tolerant,
                                                 .later = later_texts(model->tree, options),
                                                 .macros = &model->macros,
                                                 .folder = options->include,

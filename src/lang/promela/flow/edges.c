@@ -155,9 +155,11 @@ static void warn_of_shared_escape(struct flow *f, const struct flow_edges *own) 
  * interrupts a d_step once it has begun. */
 static void add_escapes(struct flow *f, struct flow_node *node) {
   struct flow_edges own = node->edges;
-  if (node->dstep != NULL && node->kind == FLOW_UNLESS)
-    diag_warning(f->diag, node->stmt->span,
-                 "nothing interrupts a d_step, so the escape of this unless is never taken");
+  if (node->dstep != NULL && node->kind == FLOW_UNLESS) {
+    diag_add(f->diag, diag_refusal(f->model->is_tolerant), node->stmt->span,
+             "nothing interrupts a d_step, so the escape of this unless is never taken");
+    diag_hint(f->diag, "write atomic instead of d_step");
+  }
   if (node->dstep != NULL)
     return;
   warn_of_shared_escape(f, &own);

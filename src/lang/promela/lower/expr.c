@@ -271,7 +271,7 @@ static void lower_pattern(struct promela_lower *l, const struct promela_expr *e,
   else if (e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD)
     value = lower_target(l, e);
   else if (e->kind == PROMELA_CONST)
-    value = lower_constant(l, e->value, e->span);
+    value = lower_expr(l, e);
   else
     value = matching(l, lower_expr(l, e), e->span);
   *ARENA_PUSH(l->arena, values) = value;
@@ -333,7 +333,7 @@ static struct ir_expr *at_location(struct promela_lower *l, const struct promela
   result->process = l->frame[e->proctype->index].process;
   result->a = e->a == NULL ? NULL : lower_expr(l, e->a);
   result->location = location;
-  lower_warn_of_bad_pid(l, e, result->a);
+  lower_note_pid(l, e, result->a);
   return result;
 }
 
@@ -395,6 +395,7 @@ static struct ir_expr *remote_label(struct promela_lower *l, const struct promel
   lower_warn_of_dead_label(l, e);
   struct ir_expr *never = lower_constant(l, 0, e->span);
   struct ir_expr *number = e->a == NULL ? never : lower_expr(l, e->a);
+  lower_note_pid(l, e, e->a == NULL ? NULL : number);
   return lower_record_revision(l, IR_REVISION_2, ir_may_fail(number))
              ? lower_binary(l, IR_AND, number, never)
              : never;
@@ -425,7 +426,7 @@ static struct ir_expr *remote_variable(struct promela_lower *l, const struct pro
   struct ir_expr *result = lower_new(l, is_number ? IR_NUMBER : IR_FOREIGN, e->span);
   result->process = l->frame[e->proctype->index].process;
   result->a = e->a == NULL ? NULL : lower_expr(l, e->a);
-  lower_warn_of_bad_pid(l, e, result->a);
+  lower_note_pid(l, e, result->a);
   result->b = is_number ? NULL : lower_target(l, e->b);
   return l->in_claim ? lower_zero_unless_alive(l, e, result) : result;
 }
@@ -505,6 +506,7 @@ static struct ir_expr *unary(struct promela_lower *l, const struct promela_expr 
 static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_expr *e) {
   switch (e->kind) {
   case PROMELA_CONST:
+    lower_check_own(l, e);
     return lower_constant(l, e->value, e->span);
   case PROMELA_VARIABLE:
   case PROMELA_FIELD:

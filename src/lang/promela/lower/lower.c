@@ -176,6 +176,7 @@ static void init_model(struct promela_lower *l, const struct language_options *o
   ir->name = l->model->source->name;
   ir->language = "promela";
   ir->source = l->model->source;
+  ir->is_tolerant = o->is_tolerant;
   ir->deadlock_is_error = true;
   ir->has_instances = true;
   ir->lossy = o->sends_may_lose;
@@ -228,6 +229,8 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   lower_hidden(l);
   lower_note_preemption(l);
   lower_resolve_c(l);
+  if (diag_errors(diag) == errors)
+    lower_check_pids(l);
   l->ir.revised |= model->revised;
   if (diag_errors(diag) > errors)
     return NULL;

@@ -64,9 +64,19 @@ struct promela_lower {
   struct {
     const struct promela_expr **at;
     uint32_t n, capacity;
-  } bad_pids;        /* remote references already warned of for a pid or label */
-  bool allows_c;     /* embedded C may run */
-  bool has_c_macros; /* embedded C defines macros */
+  } dead_references; /* those to a dead label that have had a warning */
+  struct {
+    struct lower_pid {
+      const struct promela_expr *reference;
+      int32_t number;
+    } * at;
+    uint32_t n, capacity;
+  } pids; /* constant pids of remote references, one for each proctype and number */
+  uint32_t n_checked_pids;
+  const bool **possible_pids; /* by process, as far as ir_possible_pids() has been called */
+  bool has_own_error;         /* lower_check_own() has reported one */
+  bool allows_c;              /* embedded C may run */
+  bool has_c_macros;          /* embedded C defines macros */
   bool
       hides_c_addresses; /* it has other means to take an address without a & before the name */
   bool has_unread_c;     /* embedded C may have names that Cairn has not seen */
@@ -167,11 +177,17 @@ struct ir_operation *lower_receive(struct promela_lower *, struct span,
 
 /* ---- remote.c ---- */
 
-/* Warns, once, if `number` is a constant pid that can never belong to the proctype of the
- * remote reference `e`. `number` may be NULL. */
-void lower_warn_of_bad_pid(struct promela_lower *, const struct promela_expr *e,
-                           const struct ir_expr *number);
-/* Likewise for a reference to a label at which no process can be. */
+/* Reports _pid and _priority in a claim or formula, which has no process. */
+void lower_check_own(struct promela_lower *, const struct promela_expr *constant);
+/* Sets `is_idle` in the expression, or NULL, and in its parts. Returns true if it is a constant
+ * that is false. */
+bool lower_mark_idle(struct promela_expr *, bool is_idle);
+/* Records the pid of the remote reference `e` if it is a constant. `number` may be NULL. */
+void lower_note_pid(struct promela_lower *, const struct promela_expr *e,
+                    const struct ir_expr *number);
+/* Reports the recorded pids that their proctype can never have. The processes are complete. */
+void lower_check_pids(struct promela_lower *);
+/* Warns, once, of a reference to a label at which no process can be. */
 void lower_warn_of_dead_label(struct promela_lower *, const struct promela_expr *);
 
 /* Sets `is_check` in the edges of the process being lowered (assertions.c). */

@@ -2,7 +2,7 @@
  * P[1]:x, _nr_pr.
  *
  * A remote reference to a process that does not exist is false, or 0. A formula with a wrong
- * pid may then hold vacuously, so a pid that can never belong to the proctype causes a warning.
+ * pid would then check nothing, so a pid that can never belong to the proctype is refused.
  */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
@@ -21,36 +21,116 @@ static const struct promela_proctype *initial_proctype(const struct promela_lowe
   return NULL;
 }
 
-static bool was_warned(const struct promela_lower *l, const struct promela_expr *e) {
-  for (uint32_t i = 0; i < l->bad_pids.n; i++)
-    if (l->bad_pids.at[i] == e)
-      return true;
-  return false;
+/* ---- the numbers of processes ---- */
+
+void lower_check_own(struct promela_lower *l, const struct promela_expr *constant) {
+  if (constant->text == NULL || l->model->is_tolerant || l->has_own_error)
+    return;
+  l->has_own_error = true;
+  diag_error(l->diag, constant->span,
+             "'%s' refers to the current process, and a formula or claim has none",
+             constant->text);
+  diag_hint(l->diag, "write the condition for each process, with its number");
 }
 
-/* Pids are reused after processes end, so a proctype that is run may get any pid except 0: the
- * process that runs it already exists. */
-void lower_warn_of_bad_pid(struct promela_lower *l, const struct promela_expr *e,
-                           const struct ir_expr *number) {
-  if (number == NULL || number->kind != IR_CONST || was_warned(l, e))
-    return;
-  const int32_t k = number->value;
-  const struct promela_proctype *first = initial_proctype(l, k);
-  if (first == e->proctype || (e->proctype->is_run && k > 0 && k < (int32_t)IR_MAX_LIVE))
-    return;
-  *ARENA_PUSH(l->arena, &l->bad_pids) = e;
-  diag_warning(l->diag, e->span, "process %d is never one of '%s': this is always %s", k,
-               e->proctype->name, e->kind == PROMELA_REMOTE_LABEL ? "false" : "0");
-  if (first != NULL)
-    diag_hint(l->diag, "number %d is '%s'; those that are run get the numbers after it", k,
-              first->name);
+/* Like promela_fold(), with comparisons and logic. */
+static bool is_constant(const struct promela_expr *e, int32_t *value) {
+  const enum ir_expr_kind op = promela_operator(e);
+  int32_t a, b = 0;
+  *value = e->value;
+  return e->kind == PROMELA_CONST ||
+         (ir_is_operator(op) && (e->b == NULL || is_constant(e->b, &b)) &&
+          is_constant(e->a, &a) && ir_fold(op, a, b, value));
 }
+
+/* True if `e` is a constant with this truth value. */
+static bool is_always(const struct promela_expr *e, bool truth) {
+  int32_t value;
+  return is_constant(e, &value) && (value != 0) == truth;
+}
+
+/* A model of any size may guard the numbers that small sizes lack: N > 2 -> P[2]@done. */
+bool lower_mark_idle(struct promela_expr *e, bool is_idle) {
+  if (e == NULL)
+    return false;
+  e->is_idle = is_idle;
+  if (e->kind == PROMELA_AND || e->kind == PROMELA_OR || e->kind == PROMELA_IMPLIES)
+    is_idle = is_idle || is_always(e->a, e->kind == PROMELA_OR) ||
+              is_always(e->b, e->kind != PROMELA_AND);
+  const bool is_choice = e->kind == PROMELA_COND;
+  lower_mark_idle(e->a, is_idle);
+  lower_mark_idle(e->b, is_idle || (is_choice && is_always(e->a, false)));
+  lower_mark_idle(e->c, is_idle || (is_choice && is_always(e->a, true)));
+  for (uint32_t i = 0; i < e->arguments.n; i++)
+    lower_mark_idle(e->arguments.at[i], is_idle);
+  return is_always(e, false);
+}
+
+void lower_note_pid(struct promela_lower *l, const struct promela_expr *e,
+                    const struct ir_expr *number) {
+  if (number == NULL || number->kind != IR_CONST || e->is_idle || e->a->text != NULL ||
+      initial_proctype(l, number->value) == e->proctype)
+    return;
+  for (uint32_t i = 0; i < l->pids.n; i++)
+    if (l->pids.at[i].reference->proctype == e->proctype &&
+        l->pids.at[i].number == number->value)
+      return;
+  *ARENA_PUSH(l->arena, &l->pids) = (struct lower_pid){e, number->value};
+}
+
+/* As in "1, 2 and 5 to 9"; empty if there are none. */
+static const char *list_pids(struct arena *arena, const bool *possible) {
+  const char *text = "", *last = "";
+  for (uint32_t first = 0, end; first < IR_MAX_LIVE; first = end) {
+    end = first + 1;
+    if (!possible[first])
+      continue;
+    while (end < IR_MAX_LIVE && possible[end])
+      end++;
+    if (end - first == 2)
+      end--;
+    text = arena_printf(arena, "%s%s%s", text, *text == '\0' ? "" : ", ", last);
+    last = end - first == 1 ? arena_printf(arena, "%u", first)
+                            : arena_printf(arena, "%u to %u", first, end - 1);
+  }
+  return arena_printf(arena, "%s%s%s", text, *text == '\0' ? "" : " and ", last);
+}
+
+static void report_pid(struct promela_lower *l, struct lower_pid pid, const bool *possible) {
+  const struct promela_expr *e = pid.reference;
+  const char *name = e->proctype->name, *numbers = list_pids(l->arena, possible);
+  diag_add(l->diag, diag_refusal(l->model->is_tolerant), e->span,
+           "process %d is never one of '%s'", pid.number, name);
+  if (*numbers == '\0')
+    diag_hint(l->diag, "no '%s' is ever started: make it active, or run it", name);
+  else
+    diag_hint(l->diag,
+              "all processes are numbered together, as they start; '%s' can only have %s", name,
+              numbers);
+}
+
+void lower_check_pids(struct promela_lower *l) {
+  if (l->possible_pids == NULL)
+    l->possible_pids = ARENA_ARRAY(l->arena, l->ir.n_processes, const bool *);
+  for (; l->n_checked_pids < l->pids.n; l->n_checked_pids++) {
+    const struct lower_pid pid = l->pids.at[l->n_checked_pids];
+    const struct ir_process *p = l->frame[pid.reference->proctype->index].process;
+    if (l->possible_pids[p->index] == NULL)
+      l->possible_pids[p->index] = ir_possible_pids(&l->ir, p);
+    const bool *possible = l->possible_pids[p->index];
+    if (pid.number < 0 || pid.number >= (int32_t)IR_MAX_LIVE || !possible[pid.number])
+      report_pid(l, pid, possible);
+  }
+}
+
+/* ---- labels, variables and counts ---- */
 
 /* Also records the dead label for the verdict. */
 void lower_warn_of_dead_label(struct promela_lower *l, const struct promela_expr *e) {
-  if (was_warned(l, e))
-    return;
-  *ARENA_PUSH(l->arena, &l->bad_pids) = e;
+  for (uint32_t i = 0; i < l->dead_references.n; i++)
+    if (l->dead_references.at[i] == e)
+      return;
+  *ARENA_PUSH(l->arena, &l->dead_references) = e;
   if (l->process == NULL)
     *ARENA_PUSH(l->arena, &l->ir.dead_labels) = (struct ir_dead_label){
         arena_printf(l->arena, "%s@%s", e->proctype->name, e->label->name), e->label->span,

@@ -75,9 +75,10 @@ static void scan_target(struct promela_lower *l, const struct promela_expr *e) {
     l->assigned[e->variable->index] = true;
 }
 
-static void scan_sequence(struct promela_lower *l, const struct promela_sequence *s);
+static void scan_sequence(struct promela_lower *l, const struct promela_sequence *s,
+                          bool is_idle);
 
-static void scan_stmt(struct promela_lower *l, const struct promela_stmt *s) {
+static void scan_stmt(struct promela_lower *l, const struct promela_stmt *s, bool is_idle) {
   scan_target(l, s->target);
   for (uint32_t i = 0; s->kind == PROMELA_RECEIVE && i < s->arguments.n; i++)
     scan_target(l, s->arguments.at[i]);
@@ -92,14 +93,19 @@ static void scan_stmt(struct promela_lower *l, const struct promela_stmt *s) {
   for (uint32_t i = 0; s->kind == PROMELA_DECLARE && i < s->variables.n; i++)
     scan_expr(l, s->variables.at[i]->initial);
   for (uint32_t i = 0; i < s->options.n; i++)
-    scan_sequence(l, s->options.at[i]);
-  scan_sequence(l, s->body);
-  scan_sequence(l, s->escape);
+    scan_sequence(l, s->options.at[i], is_idle);
+  scan_sequence(l, s->body, is_idle);
+  scan_sequence(l, s->escape, is_idle);
 }
 
-static void scan_sequence(struct promela_lower *l, const struct promela_sequence *s) {
-  for (uint32_t i = 0; s != NULL && i < s->n; i++)
-    scan_stmt(l, s->at[i]);
+static void scan_sequence(struct promela_lower *l, const struct promela_sequence *s,
+                          bool is_idle) {
+  for (uint32_t i = 0; s != NULL && i < s->n; i++) {
+    const struct promela_stmt *stmt = s->at[i];
+    is_idle = is_idle && stmt->labels.n == 0;
+    scan_stmt(l, stmt, is_idle);
+    is_idle |= lower_mark_idle(stmt->a, is_idle) && stmt->kind == PROMELA_EXPR;
+  }
 }
 
 void lower_scan(struct promela_lower *l, const struct language_options *options) {
@@ -113,12 +119,14 @@ void lower_scan(struct promela_lower *l, const struct language_options *options)
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
     const struct promela_proctype *p = l->model->proctypes.at[i];
     l->in_claim = l->frame[i].process == NULL;
-    scan_sequence(l, &p->body);
+    scan_sequence(l, &p->body, false);
     scan_expr(l, p->provided);
   }
   l->in_claim = true;
-  for (uint32_t i = 0; i < l->model->formulas.n; i++)
+  for (uint32_t i = 0; i < l->model->formulas.n; i++) {
     scan_expr(l, l->model->formulas.at[i]->formula);
+    lower_mark_idle(l->model->formulas.at[i]->formula, false);
+  }
   l->in_claim = false;
   lower_note_c_hidden(l);
 }

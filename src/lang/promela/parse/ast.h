@@ -238,6 +238,7 @@ struct promela_model {
   const struct source *macros; /* the macros' definitions at the end of the text, or NULL */
   const char *preprocessed;    /* the text, if the options ask for it */
   bool as_spin;                /* follow Spin where it departs from its language reference */
+  bool is_tolerant;            /* as in struct language_options */
   unsigned revised, unrevised; /* as in struct ir_model and struct legacy */
   bool no_remarks;             /* do not report these differences */
   struct {

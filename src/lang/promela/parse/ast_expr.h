@@ -95,6 +95,7 @@ struct promela_expr {
   bool random;        /* POLL: ??. AND, OR: contains empty, nempty, full or nfull */
   bool parenthesised; /* written in parentheses */
   bool is_in_macro;   /* its name or last token is from the body or an argument of a macro */
+  bool is_idle;       /* a constant guard rules it out; set by lower_mark_idle() */
   int32_t value;
   const struct promela_symbol *symbol;
   struct promela_variable *variable;
@@ -103,7 +104,7 @@ struct promela_expr {
   struct promela_expr *a, *b, *c;
   struct promela_exprs arguments;
   struct promela_expr *priority;
-  const char *text, *precondition;
+  const char *text, *precondition; /* CONST: `text` is _pid or _priority in a claim, or NULL */
 };
 
 /* The operator of the IR, or IR_CONST if the expression has none. */

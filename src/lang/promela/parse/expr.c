@@ -10,6 +10,8 @@
 #include "lang/ltl/mistakes.h"
 #include "lang/promela/parse/parser.h"
 
+#include <string.h>
+
 struct binary_op {
   enum promela_expr_kind kind;
   int precedence;
@@ -195,6 +197,14 @@ bool promela_parse_exprs(struct promela_parser *p, struct promela_exprs *list) {
   return true;
 }
 
+/* Whether the token after this one may begin an operand of a formula. */
+static bool may_begin_operand(struct promela_parser *p) {
+  const enum promela_token_kind kind = promela_peek(p)->kind;
+  return kind != PROMELA_T_RPAREN && kind != PROMELA_T_RBRACKET && kind != PROMELA_T_ARROW &&
+         (kind == PROMELA_T_MINUS || kind == PROMELA_T_LT ||
+          promela_binary_operator(kind) == IR_CONST);
+}
+
 /* Recognises a unary operator without consuming it. Returns its length in tokens, or 0. The
  * token of `!` is SEND, and that of `!!`, a double negation in a formula, is SORTED_SEND. Kinds
  * from PROMELA_ALWAYS on occur only in formulas. */
@@ -221,7 +231,32 @@ static uint32_t unary_operator(struct promela_parser *p, enum promela_expr_kind 
   if (promela_token_is(&p->token, "always"))
     return 1;
   *kind = PROMELA_NEXT;
-  return promela_token_is(&p->token, "X") || promela_token_is(&p->token, "next");
+  if (!promela_token_is(&p->token, "next"))
+    return promela_token_is(&p->token, "X");
+  /* The formula of Spin's -f may have a variable of this name. */
+  return !p->model->is_tolerant || may_begin_operand(p);
+}
+
+static bool is_declared(const struct promela_parser *p, const struct promela_name *name) {
+  for (uint32_t i = 0; i < p->model->proctypes.n; i++)
+    for (uint32_t k = 0; k < p->model->proctypes.at[i]->variables.n; k++)
+      if (strcmp(p->model->proctypes.at[i]->variables.at[k]->name, name->text) == 0)
+        return true;
+  return name->binding != NULL || name->symbol != NULL || name->proctype != NULL;
+}
+
+/* Rejects a unary operator that is also a name of the model, unless what follows can only be
+ * its operand. `next - 1` could be either. */
+static bool check_operator_word(struct promela_parser *p) {
+  if (!promela_at(p, PROMELA_T_NAME) || p->model->is_tolerant ||
+      promela_peek(p)->kind != PROMELA_T_MINUS)
+    return true;
+  const struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
+  if (!is_declared(p, name))
+    return true;
+  if (promela_error(p, p->token.position, LTL_DECLARED, name->text))
+    ltl_hint_at_declared(p->diag, name->text);
+  return false;
 }
 
 /* unary: (- | ~ | !) unary | ([] | <> | X) expr, with operators above U | primary */
@@ -232,7 +267,7 @@ static struct promela_expr *parse_unary(struct promela_parser *p) {
   if (n == 0)
     return p->grammar->primary(p);
   const bool twice = promela_at(p, PROMELA_T_SORTED_SEND);
-  if (!promela_nest(p))
+  if (!check_operator_word(p) || !promela_nest(p))
     return NULL;
   for (uint32_t i = 0; i < n; i++)
     promela_advance(p);

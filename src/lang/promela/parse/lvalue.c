@@ -35,6 +35,7 @@ static struct promela_expr *parse_predefined(struct promela_parser *p) {
     struct promela_expr *e =
         promela_new_expr(p, is_constant ? PROMELA_CONST : names[i].kind, begin);
     e->value = is_constant && names[i].kind == PROMELA_PRIORITY ? 1 : 0;
+    e->text = is_constant ? names[i].text : NULL;
     e->type = one_byte;
     p->model->uses_last |= names[i].kind == PROMELA_LAST;
     p->model->uses_priority |= names[i].kind == PROMELA_PRIORITY;

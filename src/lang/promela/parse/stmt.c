@@ -198,11 +198,16 @@ static bool promela_parse_select(struct promela_parser *p, struct promela_stmt *
   if (!parse_head(p, stmt))
     return false;
   promela_end_stmt(p, stmt);
-  if (promela_fold(stmt->a, &low) && promela_fold(stmt->b, &high) && low > high) {
+  const bool is_constant = promela_fold(stmt->a, &low) && promela_fold(stmt->b, &high);
+  if (is_constant && low > high) {
     promela_error(p, promela_position_of(stmt->a), "there is no value from %d to %d", low,
                   high);
     return false;
   }
+  if (p->d_step != NULL && !(is_constant && low == high) && !p->model->is_tolerant &&
+      promela_soft_error(p, (struct promela_position){.span = stmt->span, .call = stmt->call},
+                         "a d_step makes no choice, so this select would take only one value"))
+    promela_hint(p, "write atomic instead of d_step, or select before the d_step");
   return true;
 }
 

@@ -140,8 +140,8 @@ static bool is_misread(const struct reader *r, const struct promela_token *name)
   return !is_same_word(name, other);
 }
 
-/* Reports a value of --vary, or of a test's -D, that a condition cannot tell from other words.
- * The test fails if that gives the wrong answer. */
+/* Reports a value of --vary or -D that a condition cannot tell from other words. It is an error
+ * if that gives the wrong answer. */
 static void check_word(const struct reader *r, const struct promela_token *name,
                        bool evaluated) {
   struct promela_preprocessor *pp = r->pp;

@@ -159,6 +159,10 @@ static void check_override(struct promela_preprocessor *pp, const struct promela
   promela_pp_report_override(pp, i, macro->definition, "redefined");
   diag_hint(pp->diag, "for a default, put the definition between #ifndef %s and #endif",
             macro->name);
+  if (pp->options.needs_defines && !macro->is_function &&
+      strchr(pp->options.define[i], '=') != NULL)
+    diag_hint(pp->diag, "to replace the model's value, write --vary %.100s",
+              pp->options.define[i]);
 }
 
 static void read_undef(struct promela_preprocessor *pp, const struct promela_token *name) {

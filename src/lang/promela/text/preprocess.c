@@ -79,7 +79,7 @@ static bool is_given(const struct promela_preprocessor *pp, const char *name) {
   return false;
 }
 
-/* The name in a condition that a test's unused -D has in the wrong case, or NULL. A name that
+/* The macro, tested or defined, that an unused -D has in the wrong case, or NULL. A name that
  * is merely similar proves nothing: ALGO1 may stand for the #else of ALGO2. */
 static const char *intended_macro(struct promela_preprocessor *pp,
                                   const struct promela_macro *macro) {
@@ -89,6 +89,10 @@ static const char *intended_macro(struct promela_preprocessor *pp,
   for (uint32_t i = 0; i < pp->tested.n; i++)
     if (strcasecmp(pp->tested.at[i], macro->name) == 0 && !is_given(pp, pp->tested.at[i]))
       return pp->tested.at[i];
+  for (uint32_t i = 0; i < pp->macros.n; i++)
+    if (strcasecmp(pp->macros.at[i]->name, macro->name) == 0 &&
+        !is_given(pp, pp->macros.at[i]->name))
+      return pp->macros.at[i]->name;
   return NULL;
 }
 
@@ -185,7 +189,7 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
     if (given[i] != NULL)
       given[i]->is_fixed = i + options.n_fixed >= options.n_defines;
   }
-  /* From here on, a #define that overrides one of them gets a warning. */
+  /* From here on, a #define that overrides one of them is reported. */
   pp->command_line = given;
   const bool joins = has_switch(pp, "__EXPLICIT_SEMICOLONS__");
   if (has_switch(pp, "__OLD_SCOPES__") && options.has_old_scopes != NULL)

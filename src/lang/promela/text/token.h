@@ -226,7 +226,7 @@ struct promela_pp_options {  /* what the command line adds to the text */
   const struct source *const *appended; /* files read after the model */
   uint32_t n_folders, n_appended;
   bool *has_old_scopes; /* is set if the command line asks for those; or NULL */
-  bool needs_defines;   /* as in struct language_options */
+  bool needs_defines;   /* a -D that cannot take effect as written is an error */
   bool reads_input;     /* `chan STDIN` gets a buffer, which the simulator fills */
   void (*defined)(void *context, const struct promela_macro *); /* may be NULL */
   void *context;
