@@ -23,7 +23,8 @@ const char *spin_words_hint(const struct options *o, const char *word) {
   static const char runs[] =
       "; cairn check verifies without it, and cairn spin takes Spin's flags";
   static const char *const hint[][2] = {
-      {"-a", "; claims and accept labels are checked by default, and "
+      {"-a", "; claims and accept labels are checked by default, alone with --property "
+             "acceptance, and "
              "cairn spin -a writes pan.c"},
       {"-f", "; pan's -f is --fairness weak, and Spin's -f is --ltl with the formula that is "
              "to hold"},

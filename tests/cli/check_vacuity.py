@@ -98,15 +98,15 @@ def check_dve(t):
                     "--ltl", "[] (P.b -> <> P.a)") == ["the premise 'P.c' is never true"]
 
 
-def check_dve_invariants_have_its_precedence(t):
+def check_dve_invariants_keep_their_grouping(t):
     model = """byte a, b, c;
 process P { state s, u, v; init s; trans s -> u { effect a = 1; }, u -> v { effect a = 0, b = B, c = C; }; }
 system async;"""
     for operators in (("or", "and", "imply"), ("||", "&&", "->")):
-        invariant = "a == 1 %s b == 1 %s c == 1 %s a < 2" % operators
+        invariant = "(a == 1 %s b == 1) %s c == 1 %s a < 2" % operators
         assert findings(t, "m.dve", model.replace("B", "1").replace("C", "1"), "--invariant", invariant) == []
         found = findings(t, "m.dve", model.replace("B", "1").replace("C", "0"), "--invariant", invariant)
-        assert any(f.startswith("the premise 'a == 1 || b == 1 && c == 1' is never") for f in found), found
+        assert any(f.startswith("the premise '(a == 1 || b == 1) && c == 1' is never") for f in found), found
 
 
 @large

@@ -664,7 +664,7 @@ def check_conditions_of_acceptance(t):
 
 def check_labels(t):
     t.file("m.pml", LABELS % "accept")
-    assert t.check("m.pml")["claims"] == []
+    assert [c["verdict"] for c in t.check("m.pml", status=1)["claims"]] == ["verified", "violated"]
     assert t.check("--property", "acceptance", "m.pml", status=1)["error"]["message"] == "a cycle through a label 'accept'"
     assert t.check("--property", "progress", "m.pml", status=1)["error"]["kind"] == "nonprogress-cycle"
     t.run("trail", "m.pml", "m.trail")
@@ -758,13 +758,15 @@ def check_claims_ask_for_timeout(t):
 
 
 def check_a_claim_is_process_0(t):
-    """What it asks of _pid and _priority is answered as by Spin's verifier, in which the claim is the first process; a condition of the command line has none."""
+    """In Spin's verifier the claim is the first process, and `cairn spin` answers so. A check refuses _pid and _priority."""
     for claim, status in [("ltl f { [] (_pid == 0) }", 0), ("ltl f { [] (_pid != 0) }", 1),
                           ("never { do :: _pid == 0 && x == 2 -> break :: else od }", 1),
                           ("never { do :: P[_pid]@L -> break :: else od }", 1), ("never { do :: _pid == 1 -> break :: else od }", 0),
                           ("ltl f { [] (_priority == 1) }", 0), ("never { do :: _priority == 1 -> break :: else od }", 1)]:
         t.file("m.pml", "byte x;\nactive proctype P() { do :: x < 4 -> x++ :: x > 2 -> L: x = 0 od }\n" + claim)
-        t.check("m.pml", status=status)
+        assert f"errors: {status}" in t.run("spin", "-run", "m.pml").stdout, claim
+        t.error("check", "m.pml", says="refers to the current process")
+    t.file("m.pml", "init { skip }")
     for option in ("--ltl", "--invariant"):
         for name in ("_pid", "_priority"):
             t.error("check", "m.pml", option, name + " == 0", says="'%s' refers to the current process" % name)

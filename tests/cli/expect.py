@@ -133,7 +133,7 @@ def check_listed_checks(t):
     t.file("spec/low.ltl", "[] (n < 9)\n")
     t.file("spec/plain.pml", "init { assert(0) }")
     t.file("spec/m.pml", """/* cairn test: --expect zero=violated
- * Not a check, although it says cairn test: --expect verified
+ * Not a check, although it says that cairn test takes --expect verified
  * cairn test: --claim small --vary N=2..3 */
 // cairn test: --claim-file low.ltl --expect violated\r
 """ + COUNTER + """/* cairn test: --ltl '[] (n != 7)' --claim "none" */""")
@@ -201,7 +201,7 @@ def check_a_guard_of_several_undefs(t):
 def check_only_a_macro_in_the_wrong_case_fails_a_test(t):
     for test in "#ifndef N", "#if N > 2":
         t.error("test", with_macro(t, "n=5", test, "#endif"), says="did you mean 'N'?")
-    t.run("check", "m.pml", "-D", "n=5")
+    t.error("check", "m.pml", "-D", "n=5", says="did you mean 'N'?")
     t.run("test", with_macro(t, "N=5", "byte n;"))
     t.run("test", with_macro(t, "bug", "#ifdef BUG", "#ifdef bug", "#endif", "#endif"))
     assert "no effect" in t.run("test", with_macro(t, "ALGO1", "#ifdef ALGO2", "#endif")).stderr

@@ -91,13 +91,13 @@ def check_help(t):
 
 
 def check_a_name_that_is_never_used(t):
-    """-D: a warning, with a name that looks like it; none where the model asks about it; another where it gives it a value."""
+    """-D: a warning, with a name that looks like it; none where the model asks about it; an error where it gives it a value."""
     t.file("n.pml", "#ifdef FORGET\n#endif\n#ifndef N\n#define N 3\n#endif\n#define M 3\n#undef K\nbyte x; active proctype P() { x = N }\n")
     said = t.run("check", "-D", "FORGT", "n.pml").stderr
     assert "warning: -D FORGT has no effect: the model never uses the name\nhint: did you mean 'FORGET'?" in said, said
-    assert t.run("check", "-D", "FORGET", "-D", "N=2", "-D", "K", "n.pml").stderr == ""
-    said = t.run("check", "-D", "M=4", "n.pml").stderr
-    assert said.count("warning:") == 1 and "'M' is redefined: this overrides -D M=4" in said, said
+    assert t.run("check", "-D", "FORGET", "-D", "N=2", "n.pml").stderr == ""
+    t.error("check", "-D", "K", "n.pml", says="'K' is undefined before its first use")
+    t.error("check", "-D", "M=4", "n.pml", says="'M' is redefined: this overrides -D M=4")
     said = t.run("sim", "-q", "-D", "NN=4", "n.pml").stderr
     assert "-D NN has no effect" in said, said
 

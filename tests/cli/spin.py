@@ -96,7 +96,7 @@ def check_labels_of_a_trace(t):
     model = "chan c = [1] of { bit }; init { do :: c!1; c?_ od }\ntrace { %s: do :: c!1; c?1 od }\n"
     said = verify(t, model % "accept", "-a")
     assert "cannot check accept labels in a trace" in said and CUT in said, said
-    assert "labels in a trace have no effect" in t.run("check", "m.pml").stderr
+    assert "labels in a trace have no effect" in t.run("check", "m.pml", status=3).stderr
     assert "pan:1: non-progress cycle" in verify(t, model % "progress", "-l")
     both = "chan c = [1] of { bit }; init { c!0; accept: do :: c?_ :: c!1 od }\ntrace { c!1 }\nnever { false }\n"
     assert "pan:1: event_trace error" in verify(t, both, "-noclaim", "-a")

@@ -37,7 +37,7 @@ static void write_leaf(struct writer *w, const struct ltl_node *node) {
     w->copied++;
     insert(w, node->span.end - 1, ")");
     w->copied++;
-  } else if (first.kind == LTL_T_WORD && first.end == node->span.end && !node->grouped) {
+  } else if (first.kind != LTL_T_QUOTED && first.end == node->span.end && !node->grouped) {
     insert(w, first.begin, "(");
     insert(w, first.end, ")");
   }

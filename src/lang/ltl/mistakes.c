@@ -23,14 +23,6 @@ void ltl_hint_at_reserved(struct diag *diag, const char *word, uint32_t length) 
             (int)length, word);
 }
 
-void ltl_hint_at_declared(struct diag *diag, const char *word) {
-  diag_hint(diag, "rename the model's '%s'; for the operator, write %s", word,
-            *word == 'a'   ? "[]"
-            : *word == 'e' ? "<>"
-            : *word == 'X' ? "next"
-                           : "X");
-}
-
 void ltl_hint_at_grouping(struct diag *diag) {
   diag_hint(diag, "write (a || b) && c, or a || (b && c)");
 }

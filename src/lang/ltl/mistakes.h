@@ -29,12 +29,10 @@ void ltl_hint_at_leads_to(struct diag *);
  * False if it is elsewhere. */
 bool ltl_hint_at_arrow(struct diag *, struct span error);
 
-/* The error for a unary operator, such as `next`, that may as well be the model's name, and its
- * hint. */
-#define LTL_DECLARED "a formula reads '%s' as an operator, not as the model's name"
-void ltl_hint_at_declared(struct diag *, const char *word);
+/* The error for a unary operator, such as `next`, that may as well be the model's name. */
+#define LTL_DECLARED "the model declares '%s', but a formula cannot use that name"
 
-/* Likewise for "and" beside "or" in a condition about a DVE model. */
+/* The error for "and" beside "or" in a condition about a DVE model, and its hint. */
 #define LTL_MIXED "this mixes 'and' with 'or', which DVE and formulas group differently"
 void ltl_hint_at_grouping(struct diag *);
 

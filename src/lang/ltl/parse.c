@@ -413,7 +413,7 @@ static bool check_operator_word(struct parser *p) {
   if (!p->reader->declares(p->reader->context, word, next.kind == LTL_T_OPEN))
     return true;
   diag_error(p->diag, span_of(p, t.begin, t.end), LTL_DECLARED, word);
-  ltl_hint_at_declared(p->diag, word);
+  ltl_hint_at_reserved(p->diag, word, t.end - t.begin);
   p->has_hint = true;
   return false;
 }

@@ -255,7 +255,7 @@ static bool check_operator_word(struct promela_parser *p) {
   if (!is_declared(p, name))
     return true;
   if (promela_error(p, p->token.position, LTL_DECLARED, name->text))
-    ltl_hint_at_declared(p->diag, name->text);
+    ltl_hint_at_reserved(p->diag, name->text, name->length);
   return false;
 }
 
