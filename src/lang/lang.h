@@ -34,6 +34,7 @@ struct language_options {
   bool is_tolerant;
   bool ignores_xr_xs;
   bool ignores_assertions; /* assertions are evaluated, but never fail */
+  bool omits_claims;       /* the command checks none of the model's claims */
   bool skips_claims; /* Promela may take no names below as "none", if it has no trace to lose */
   /* names of the claims and formulas to check; "none": none; NULL: all */
   const char *const *claim;

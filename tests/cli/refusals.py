@@ -105,6 +105,7 @@ def check_numbers_that_run_gives(t):
             t.error("check", "m.pml", option, text, says=says)
         t.error("check", t.file("m.pml", f"{PAIR}{start} ltl {{ [] !{asks} }}"), says=says)
         t.run("check", "m.pml", "--claim", "none")
+        t.run("check", "m.pml", "--property", "safety", "--order", "dfs")
         assert "errors: 0" in t.run("spin", "-run", "m.pml").stdout
     t.run("check", t.file("m.pml", PAIR + "init { run A(); run B() }"), "--invariant", "!B[1]@L", status=1)
 

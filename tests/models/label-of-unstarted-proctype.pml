@@ -1,6 +1,7 @@
-// options: --invariant '!P[1]@L'
+// options: --invariant '!P[one]@L'
 // expect: verified states=3
 // also: cc
 // No process is ever a P.
+byte one = 1;
 proctype P() { L: skip }
 init { skip }

@@ -31,6 +31,7 @@ DIFFERENCES = {
     "initial-value-of-another-type": ("as global initialiser|copy of a field", "Spin goes by their types"),
     "initial-value-from-the-state": ("as global initialiser", "must be known at compile time"),
     "receive-into-predefined": (r"^_\w+ as received", "a receive takes variables"),
+    "pid-in-a-claim": (r"\b(_pid|_priority)\b.* as claim", "refers to the current process"),
     "channel-of-no-process": ("^q as received", "no such channel"),
     "number-of-processes-and-claim": ("^_nr_pr as claim", "does not count the claim"),
     "timeout-in-a-claim": ("^timeout as claim", "also depends on the claim"),

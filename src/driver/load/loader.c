@@ -298,13 +298,18 @@ bool loaded_is_manual(const struct options *o) {
                                      : options_any_given(o, manual, COUNT_OF(manual));
 }
 
+static bool excludes_claims(const struct options *o) {
+  const struct option_value *property = &o->value[OPTION_PROPERTY];
+  return o->command == COMMAND_CHECK && property->given &&
+         !(property->number & OPTIONS_ACCEPTANCE);
+}
+
 /* Claims that --property leaves unchecked would only hinder the reductions. They stay where the
  * states must be those of a checkpoint, of Spin, or of an unreduced search. */
 static bool may_skip_claims(const struct options *o) {
   static const enum option keeps[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_SPIN};
   const struct option_value *v = o->value;
-  return o->command == COMMAND_CHECK && !o->is_for_spin && v[OPTION_PROPERTY].given &&
-         !(v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) &&
+  return excludes_claims(o) && !o->is_for_spin &&
          !options_any_given(o, keeps, COUNT_OF(keeps)) &&
          (v[OPTION_REDUCE].given || !loaded_is_manual(o));
 }
@@ -334,6 +339,7 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->how.claim = texts(l, o, OPTION_CLAIM, &l->how.n_claims);
   l->exempt = texts(l, o, OPTION_UNFAIR, &l->n_exempt);
   l->weak = weak_options_of(l, o);
+  l->how.omits_claims = excludes_claims(o) && l->how.n_claims == 0;
   l->how.skips_claims = may_skip_claims(o);
   l->how.formula = texts(l, o, OPTION_LTL, &l->how.n_formulas);
   l->how.premises = l->weak.model == TS_SC ? PREMISES_AS_PAIRS : PREMISES_TRANSLATED;

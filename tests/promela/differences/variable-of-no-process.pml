@@ -3,4 +3,4 @@
 // spin: 3 3 0
 byte x = 7;
 proctype Q() { byte y = 5; (x == 9) }
-active proctype P() { x = Q[3]:y }
+active proctype P() { x = Q[x]:y }

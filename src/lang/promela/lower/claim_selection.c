@@ -141,6 +141,7 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
   bool reads_labels = o->acceptance;
   lower_name_formulas(l);
   l->in_claim = true;
+  l->in_omitted_claim = o->omits_claims;
   for (uint32_t i = 0; i < model->formulas.n; i++) {
     const struct promela_formula *formula = model->formulas.at[i];
     if (select_claim(l, o, formula->name, formula->alias)) {
@@ -162,7 +163,7 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
       why = lower_never(l, &l->frame[i], &claim);
       add(l, &claim, why);
     }
-  l->in_claim = false;
+  l->in_claim = l->in_omitted_claim = false;
   if (reads_labels)
     lower_warn_of_inner_labels(l);
   if (o->acceptance && lower_has_accept_labels(l))

@@ -74,6 +74,7 @@ struct promela_lower {
   } pids; /* constant pids of remote references, one for each proctype and number */
   uint32_t n_checked_pids;
   const bool **possible_pids; /* by process, as far as ir_possible_pids() has been called */
+  bool in_omitted_claim;      /* the claim will not be checked, so its pids do not matter */
   bool has_own_error;         /* lower_check_own() has reported one */
   bool allows_c;              /* embedded C may run */
   bool has_c_macros;          /* embedded C defines macros */

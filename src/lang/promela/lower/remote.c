@@ -24,7 +24,8 @@ static const struct promela_proctype *initial_proctype(const struct promela_lowe
 /* ---- the numbers of processes ---- */
 
 void lower_check_own(struct promela_lower *l, const struct promela_expr *constant) {
-  if (constant->text == NULL || l->model->is_tolerant || l->has_own_error)
+  if (constant->text == NULL || l->model->is_tolerant || l->in_omitted_claim ||
+      l->has_own_error)
     return;
   l->has_own_error = true;
   diag_error(l->diag, constant->span,
@@ -68,8 +69,8 @@ bool lower_mark_idle(struct promela_expr *e, bool is_idle) {
 
 void lower_note_pid(struct promela_lower *l, const struct promela_expr *e,
                     const struct ir_expr *number) {
-  if (number == NULL || number->kind != IR_CONST || e->is_idle || e->a->text != NULL ||
-      initial_proctype(l, number->value) == e->proctype)
+  if (number == NULL || number->kind != IR_CONST || e->is_idle || l->in_omitted_claim ||
+      e->a->text != NULL || initial_proctype(l, number->value) == e->proctype)
     return;
   for (uint32_t i = 0; i < l->pids.n; i++)
     if (l->pids.at[i].reference->proctype == e->proctype &&
