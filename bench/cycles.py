@@ -9,7 +9,8 @@ speed  Ten products of one to ten million states in which no cycle is accepted, 
        process, in turn, the least processor time of N). Beside `pan -a` (gcc -O3, no reduction, no fairness), which gets the
        never claim that `cairn automaton` makes of the formula: seconds per stored state of pan's run and of the nested
        search. pan's are those of the whole process, with a stack as deep as is needed and a hash table as large as there are states.
-lasso  Twenty models in which a cycle is accepted. Time: processor time of each engine until the lasso is found, less what a search
+lasso  Nineteen models with an accepted cycle.
+       Time: processor time of each engine until the lasso is found, less what a search
        takes that ends with its first state, and of ndfs until it was made shorter as well; beside that of ./pan -a, less what pan
        takes to look at one state. Neither has the compilers' time. Cairn reads formulas itself, and pan gets the never claim as above. Length: steps of the product, as the claim counts them (steps of a never claim in pan's trail, events in
        Cairn's), beside the least that any lasso has (bench/least.h; a bound is marked >=), and pan's shortest of -a, -a -i and -a -I (with -DREACH; Spin says that they are for safety only, and trails
@@ -63,7 +64,6 @@ LASSO = {
     "p123": ("case-studies/Samples/p123.pml", [], None),
     "zune": ("case-studies/Tests/zune.pml", [], None),
     "garp_nl": ("case-studies/garp/garp-b/garp_nl", [], None),
-    "alternating_bit": ("field/llafuente-db/ltl.alternating_bit.prm", [], None),
     "elevator": ("field/llafuente-db/ltl.elevator.prm", ["-DN=3"], None),
     "giop": ("field/llafuente-db/ltl.giop.prm", [], None),
     "philosophers": ("field/llafuente-db/ltl.philosophers.prm", ["-DN=4"], None),

@@ -165,9 +165,8 @@ def check_kinds_of_other_processes(t):
             assert (answer["verdict"] == "violated") == bool(want), (engine, text)
         if want:
             assert re.search(r"\d repeats? forever\n", t.run("trail", "m.dve", "m.trail").stdout)
-        plain = t.check("m.dve", status=0)
-        assert plain["claims"] == [] and plain["unchecked"] == []
-        assert "labels 'accept' (--property acceptance)" in t.run("check", "m.dve").stdout
+        assert t.check("m.dve", status=want)["unchecked"] == []
+        assert "labels 'accept' (--property acceptance)" in t.run("check", "m.dve", "--property", "safety").stdout
     assert 10 < sum(verdicts) < 50, verdicts
 
 

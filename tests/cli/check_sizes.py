@@ -98,7 +98,7 @@ def check_all_sizes_have_a_row_and_a_trail(t):
 
 def check_words_that_a_condition_takes_as_zero(t):
     model = "#if LOCK == mcs\ninit { skip }\n#else\ninit { assert(false) }\n#endif\n"
-    assert "'ticket' is no macro" in t.run("check", t.file("m.pml", model), "--vary", "LOCK=mcs,ticket", status=2).stderr
+    t.error("check", t.file("m.pml", model), "--vary", "LOCK=mcs,ticket", says="error: 'ticket' is no macro")
     t.file("m.pml", "#define mcs 1\n#define ticket 2\n" + model)
     assert t.run("check", "m.pml", "--vary", "LOCK=mcs,ticket", status=1).stderr == ""
 

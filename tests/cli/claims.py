@@ -758,7 +758,7 @@ def check_claims_ask_for_timeout(t):
 
 
 def check_a_claim_is_process_0(t):
-    """In Spin's verifier the claim is the first process, and `cairn spin` answers so. A check refuses _pid and _priority."""
+    """In Spin's verifier the claim is the first process, and `cairn spin` answers so. A check refuses to."""
     for claim, status in [("ltl f { [] (_pid == 0) }", 0), ("ltl f { [] (_pid != 0) }", 1),
                           ("never { do :: _pid == 0 && x == 2 -> break :: else od }", 1),
                           ("never { do :: P[_pid]@L -> break :: else od }", 1), ("never { do :: _pid == 1 -> break :: else od }", 0),

@@ -91,7 +91,7 @@ def check_help(t):
 
 
 def check_a_name_that_is_never_used(t):
-    """-D: a warning, with a name that looks like it; none where the model asks about it; an error where it gives it a value."""
+    """-D: a warning with a similar name; none if the model asks about it; an error if the model overrides it."""
     t.file("n.pml", "#ifdef FORGET\n#endif\n#ifndef N\n#define N 3\n#endif\n#define M 3\n#undef K\nbyte x; active proctype P() { x = N }\n")
     said = t.run("check", "-D", "FORGT", "n.pml").stderr
     assert "warning: -D FORGT has no effect: the model never uses the name\nhint: did you mean 'FORGET'?" in said, said

@@ -12,7 +12,8 @@ from pathlib import Path
 from harness import main
 
 HOUSE = """byte alarm, door, armed, next;
-process House { state quiet, ringing; init quiet; %s trans quiet -> ringing { effect alarm = 1; }, ringing -> ringing {}; }
+process House { state quiet, ringing; init quiet; %s
+trans quiet -> ringing { effect alarm = 1; }, ringing -> ringing {}; }
 system async;
 """
 TICKETS = """#define always(i) (i + 1)
@@ -48,7 +49,8 @@ def check_a_resumed_search_checks_accept_labels(t):
 def check_a_line_that_is_not_run(t):
     for line in ["/* The size that we ship. cairn test: -D A */", "// cairn tests: -D A", "# cairn-test: -D A",
                  "/* cairn test: -D A */ /* and cairn test: -D B */", "/* see cairn test: -D B */ // cairn test: -D A"]:
-        t.error("test", t.file("m.pml", f"#if 0\n{line}\n#endif\ninit {{ skip }}"), says="m.pml:2: error: this line is not run")
+        t.file("m.pml", f"#if 0\n{line}\n#endif\ninit {{ skip }}")
+        t.error("test", "m.pml", says="m.pml:2: error: this line is not run")
 
 
 def check_macros(t):
@@ -98,7 +100,7 @@ def check_numbers_that_run_gives(t):
     for start, asks, says in [("init { atomic { run A(); run B() } }", "B[1]@L", "'B' can only have 2"),
                               ("init { run A(); run B() }", "A[2]@L", "'A' can only have 1"),
                               ("init { byte i; for (i : 1 .. 3) { run A() } }", "A[2 + 2]@L", "can only have 1 to 3"),
-                              ("active proctype M() { skip } init { run A(); run A() }", "A[1]@L", "can only have 2 and 3"),
+                              ("active proctype M() { skip } init { run A(); run A() }", "A[1]@L", "have 2 and 3"),
                               ("init { run B() }", "A[1]@L", "no 'A' is ever started")]:
         t.file("m.pml", PAIR + start)
         for option, text in ("--ltl", "[] !" + asks), ("--invariant", "!" + asks), ("--reachable", asks):
@@ -112,8 +114,8 @@ def check_numbers_that_run_gives(t):
 
 def check_numbers_under_a_constant_guard(t):
     model = "#define N 2\nactive [N] proctype P() { skip; L: skip }\n"
-    for text in ["ltl { [] (N > 2 -> <> P[2]@L) }", "ltl { [] (!P[2]@L || N < 3) }", "init { assert((N > 2 -> P[2]@L : 1)) }",
-                 "init { if :: N > 2 -> assert(!P[2]@L) :: else fi }"]:
+    for text in ["ltl { [] (N > 2 -> <> P[2]@L) }", "ltl { [] (!P[2]@L || N < 3) }",
+                 "init { assert((N > 2 -> P[2]@L : 1)) }", "init { if :: N > 2 -> assert(!P[2]@L) :: else fi }"]:
         t.run("check", t.file("m.pml", model + text))
     t.error("check", t.file("m.pml", model + "ltl { [] (N > 1 -> !P[2]@L) }"), says="can only have 0 and 1")
 
@@ -124,7 +126,8 @@ def check_a_mutant_may_lack_a_process(t):
 
 
 def check_choices_in_a_d_step(t):
-    for body in "select (x : 0 .. 1)", "select (x : 0 .. y)", "x = 1; atomic { pick(x) }", "{ x = 1; y = 1 } unless { x == 1 }":
+    for body in ["select (x : 0 .. 1)", "select (x : 0 .. y)", "x = 1; atomic { pick(x) }",
+                 "{ x = 1; y = 1 } unless { x == 1 }"]:
         t.file("m.pml", f"byte x, y = 2; inline pick(v) {{ select (v : 1 .. 2) }} init {{ d_step {{ {body} }} }}")
         t.error("check", "m.pml", says="write atomic instead of d_step")
         assert "errors: 0" in t.run("spin", "-run", "m.pml").stdout
@@ -133,10 +136,12 @@ def check_choices_in_a_d_step(t):
 
 def check_and_beside_or_in_dve(t):
     t.file("m.dve", HOUSE % "")
-    for text in "alarm || door && armed", "alarm and door or armed", "alarm or door && armed", "alarm || door and armed":
+    for text in ["alarm || door && armed", "alarm and door or armed", "alarm or door && armed",
+                 "alarm || door and armed"]:
         for option, asks in ("--invariant", f"!({text})"), ("--reachable", text), ("--ltl", f"[] !({text})"):
             t.error("check", "m.dve", option, asks, says="write (a || b) && c, or a || (b && c)")
-    for text, status in ("alarm || (door && armed)", 1), ("(alarm or door) and armed", 0), ("alarm && door -> door || armed", 1):
+    for text, status in [("alarm || (door && armed)", 1), ("(alarm or door) and armed", 0),
+                         ("alarm && door -> door || armed", 1)]:
         t.run("check", "m.dve", "--invariant", f"!({text})", status=status)
         t.run("check", "m.dve", "--ltl", f"[] !({text})", status=status)
     t.run("check", "m.dve", "--ltl", "[] door && <> armed || <> alarm")

@@ -273,7 +273,8 @@ def check_select_is_a_free_choice(t):
 
 def check_choices_that_prefer_some_ids(t):
     agrees(t, arbiter("select (j : 0 .. 3 - 2)"), 2)
-    for choice in ["d_step { j = 0; do :: j < 2 -> j++ :: break od }", "j = 0; do :: j < 2 -> j++ :: waits[j] -> break od",
+    for choice in ["d_step { j = 0; do :: j < 2 -> j++ :: break od }",
+                   "j = 0; do :: j < 2 -> j++ :: waits[j] -> break od",
                    "j = 0; do :: j < 2 -> j++; waits[j] = waits[0] :: break od"]:
         t.file("m.pml", arbiter(choice))
         assert orders(t)[0] < 6, choice
