@@ -88,6 +88,14 @@ static bool add_claims(struct loaded *l, const char **unreadable) {
   return language_add_goals(l->language, l->model, l->diag, &l->how);
 }
 
+/* True if checking the accept labels may have added anything to the model. */
+static bool has_acceptance(const struct ir_model *m) {
+  for (uint32_t i = 0; i < m->claims.n; i++)
+    if (m->claims.at[i].kind == CLAIM_ACCEPTANCE)
+      return true;
+  return m->n_unchecked > 0;
+}
+
 /* Sets l->model, or l->ts if the language builds that itself. False after errors, which are in
  * l->diag, or in *unreadable if they concern a file as a whole. The arena must be guarded. */
 static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t n,
@@ -104,6 +112,8 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
     l->model->hash = hash_included(l, l->model->hash);
     l->model->legacy = l->how.legacy;
     exempt_mark(l);
+    if (loaded_implies_acceptance(l->o) && !has_acceptance(l->model))
+      l->how.acceptance = false; /* so that trails do not record it */
   }
   for (uint32_t i = 0; fine && i < n; i++) {
     struct source *text =
@@ -290,15 +300,25 @@ bool loaded_is_manual(const struct options *o) {
                                      : options_any_given(o, manual, COUNT_OF(manual));
 }
 
+static bool excludes_claims(const struct options *o) {
+  const struct option_value *property = &o->value[OPTION_PROPERTY];
+  return o->command == COMMAND_CHECK && property->given &&
+         !(property->number & OPTIONS_ACCEPTANCE);
+}
+
 /* Claims that --property leaves unchecked would only hinder the reductions. They stay where the
  * states must be those of a checkpoint, of Spin, or of an unreduced search. */
 static bool may_skip_claims(const struct options *o) {
   static const enum option keeps[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_SPIN};
   const struct option_value *v = o->value;
-  return o->command == COMMAND_CHECK && !o->is_for_spin && v[OPTION_PROPERTY].given &&
-         !(v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) &&
+  return excludes_claims(o) && !o->is_for_spin &&
          !options_any_given(o, keeps, COUNT_OF(keeps)) &&
          (v[OPTION_REDUCE].given || !loaded_is_manual(o));
+}
+
+bool loaded_implies_acceptance(const struct options *o) {
+  return o->command == COMMAND_CHECK && !o->is_for_spin && !o->value[OPTION_PROPERTY].given &&
+         !o->value[OPTION_CLAIM].given;
 }
 
 void loaded_read_options(struct loaded *l, const struct options *o) {
@@ -321,15 +341,18 @@ void loaded_read_options(struct loaded *l, const struct options *o) {
   l->how.claim = texts(l, o, OPTION_CLAIM, &l->how.n_claims);
   l->exempt = texts(l, o, OPTION_UNFAIR, &l->n_exempt);
   l->weak = weak_options_of(l, o);
+  l->how.omits_claims = excludes_claims(o) && l->how.n_claims == 0;
   l->how.skips_claims = may_skip_claims(o);
   l->how.formula = texts(l, o, OPTION_LTL, &l->how.n_formulas);
   l->how.premises = l->weak.model == TS_SC ? PREMISES_AS_PAIRS : PREMISES_TRANSLATED;
-  l->how.acceptance = (v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) != 0;
+  l->how.acceptance =
+      (v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) != 0 || loaded_implies_acceptance(o);
   l->how.progress = (v[OPTION_PROPERTY].number & OPTIONS_PROGRESS) != 0;
   l->how.sends_may_lose = v[OPTION_SEND_FULL].number == OPTIONS_LOSE;
   l->how.token_bits = 8u << v[OPTION_TOKEN_BITS].number; /* 8, 16, 32 in this order */
   l->how.end_needs_empty = v[OPTION_END_QUEUES].number == OPTIONS_EMPTY;
   l->how.allow_c = v[OPTION_ALLOW_C].given || o->is_for_spin;
+  l->how.is_tolerant = o->is_for_spin || o->is_mutant;
   l->how.as_spin = v[OPTION_SPIN].given;
   l->how.is_plain = o->is_for_spin;
   l->how.compiler = compiler_of(o);

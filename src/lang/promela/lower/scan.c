@@ -95,9 +95,10 @@ static void scan_target(struct promela_lower *l, const struct promela_expr *e) {
     l->assigned[e->variable->index] = true;
 }
 
-static void scan_sequence(struct promela_lower *l, const struct promela_sequence *s);
+static void scan_sequence(struct promela_lower *l, const struct promela_sequence *s,
+                          bool is_idle);
 
-static void scan_stmt(struct promela_lower *l, const struct promela_stmt *s) {
+static void scan_stmt(struct promela_lower *l, const struct promela_stmt *s, bool is_idle) {
   if (l->in_initially)
     lower_check_initially_stmt(l, s);
   scan_target(l, s->target);
@@ -115,14 +116,19 @@ static void scan_stmt(struct promela_lower *l, const struct promela_stmt *s) {
   for (uint32_t i = 0; s->kind == PROMELA_DECLARE && i < s->variables.n; i++)
     scan_expr(l, s->variables.at[i]->initial);
   for (uint32_t i = 0; i < s->options.n; i++)
-    scan_sequence(l, s->options.at[i]);
-  scan_sequence(l, s->body);
-  scan_sequence(l, s->escape);
+    scan_sequence(l, s->options.at[i], is_idle);
+  scan_sequence(l, s->body, is_idle);
+  scan_sequence(l, s->escape, is_idle);
 }
 
-static void scan_sequence(struct promela_lower *l, const struct promela_sequence *s) {
-  for (uint32_t i = 0; s != NULL && i < s->n; i++)
-    scan_stmt(l, s->at[i]);
+static void scan_sequence(struct promela_lower *l, const struct promela_sequence *s,
+                          bool is_idle) {
+  for (uint32_t i = 0; s != NULL && i < s->n; i++) {
+    const struct promela_stmt *stmt = s->at[i];
+    is_idle = is_idle && stmt->labels.n == 0;
+    scan_stmt(l, stmt, is_idle);
+    is_idle |= lower_mark_idle(stmt->a, is_idle) && stmt->kind == PROMELA_EXPR;
+  }
 }
 
 void lower_scan(struct promela_lower *l, const struct language_options *options) {
@@ -133,7 +139,7 @@ void lower_scan(struct promela_lower *l, const struct language_options *options)
   lower_note_c_globals(l);
   l->in_initially = l->model->initially != NULL;
   if (l->in_initially)
-    scan_sequence(l, &l->model->initially->body);
+    scan_sequence(l, &l->model->initially->body, false);
   l->in_initially = false;
   for (uint32_t i = 0; i < options->n_conditions; i++)
     scan_command_line(l, options->condition[i]);
@@ -146,12 +152,14 @@ void lower_scan(struct promela_lower *l, const struct language_options *options)
     l->in_claim = l->frame[i].process == NULL;
     for (uint32_t k = 0; k < p->n_parameters; k++)
       mark_assigned(p->variables.at[k]);
-    scan_sequence(l, &p->body);
+    scan_sequence(l, &p->body, false);
     scan_expr(l, p->provided);
   }
   l->in_claim = true;
-  for (uint32_t i = 0; i < l->model->formulas.n; i++)
+  for (uint32_t i = 0; i < l->model->formulas.n; i++) {
     scan_expr(l, l->model->formulas.at[i]->formula);
+    lower_mark_idle(l->model->formulas.at[i]->formula, false);
+  }
   l->in_claim = false;
   lower_note_c_hidden(l);
 }

@@ -262,6 +262,7 @@ struct promela_model {
   const char *preprocessed;    /* the text, if the options ask for it */
   bool as_spin;                /* follow Spin where it departs from its language reference */
   bool is_plain;               /* refuse the forms that Spin lacks */
+  bool is_tolerant;            /* as in struct language_options */
   unsigned revised, unrevised; /* as in struct ir_model and struct legacy */
   bool no_remarks;             /* do not report these differences */
   struct {

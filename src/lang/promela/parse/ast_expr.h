@@ -107,6 +107,7 @@ struct promela_expr {
   bool is_unrolled;   /* it was read under a binder or in a `let`, or stands for one */
   bool is_bound;      /* it replaces a bound name, so enclosing spans do not show it */
   bool is_joint;      /* an operator that unrolling has added */
+  bool is_idle;       /* a constant guard rules it out; set by lower_mark_idle() */
   int32_t value;
   const struct promela_form *form; /* the outermost one, or NULL */
   const struct promela_symbol *symbol;
@@ -116,7 +117,7 @@ struct promela_expr {
   struct promela_expr *a, *b, *c;
   struct promela_exprs arguments;
   struct promela_expr *priority;
-  const char *text, *precondition;
+  const char *text, *precondition; /* CONST: `text` is _pid or _priority in a claim, or NULL */
 };
 
 /* The operator of the IR, or IR_CONST if the expression has none. */
