@@ -22,6 +22,7 @@
 #include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -746,6 +747,22 @@ static void test_sort_is_stable(void **state) {
   }
 }
 
+static void test_sort_is_stable_without_memory(void **state) {
+  (void)state;
+  enum { N = 1 << 16 };
+  static int item[N];
+  struct rlimit before;
+  for (int i = 0; i < N; i++)
+    item[i] = (i * 7 % 13) << 16 | i;
+  system_tune_heap(); /* a buffer of this size would have to be mapped */
+  assert_int_equal(getrlimit(RLIMIT_AS, &before), 0);
+  setrlimit(RLIMIT_AS, &(struct rlimit){0, before.rlim_max});
+  sort_items(item, N, sizeof *item, by_upper_half);
+  setrlimit(RLIMIT_AS, &before);
+  for (int i = 1; i < N; i++)
+    assert_true(item[i - 1] < item[i]);
+}
+
 static void test_bits(void **state) {
   (void)state;
   assert_int_equal(bits_for(0), 0);
@@ -825,19 +842,33 @@ static void test_budget_trim(void **state) {
 
 int main(void) {
   const struct CMUnitTest tests[] = {
-      TEST(test_budget_trim),   TEST(test_budget_counts),
-      TEST(test_budget_limit),  TEST(test_budget_injection),
-      TEST(test_budget_remap),  TEST(test_budget_threads),
-      TEST(test_array_grows),   TEST(test_machine),
-      TEST(test_machine_cpus),  TEST(test_arena),
-      TEST(test_arena_guard),   TEST(test_arena_inside),
-      TEST(test_phase),         TEST(test_text),
-      TEST(test_source_places), TEST(test_source_squeeze),
-      TEST(test_source_read),   TEST(test_source_pipe),
-      TEST(test_diag_excerpt),  TEST(test_diag_long_line),
-      TEST(test_diag_messages), TEST(test_diag_long_message),
-      TEST(test_diag_closest),  TEST(test_clock),
-      TEST(test_bits),          TEST(test_sort_is_stable),
+      TEST(test_budget_trim),
+      TEST(test_budget_counts),
+      TEST(test_budget_limit),
+      TEST(test_budget_injection),
+      TEST(test_budget_remap),
+      TEST(test_budget_threads),
+      TEST(test_array_grows),
+      TEST(test_machine),
+      TEST(test_machine_cpus),
+      TEST(test_arena),
+      TEST(test_arena_guard),
+      TEST(test_arena_inside),
+      TEST(test_phase),
+      TEST(test_text),
+      TEST(test_source_places),
+      TEST(test_source_squeeze),
+      TEST(test_source_read),
+      TEST(test_source_pipe),
+      TEST(test_diag_excerpt),
+      TEST(test_diag_long_line),
+      TEST(test_diag_messages),
+      TEST(test_diag_long_message),
+      TEST(test_diag_closest),
+      TEST(test_clock),
+      TEST(test_bits),
+      TEST(test_sort_is_stable),
+      TEST(test_sort_is_stable_without_memory),
   };
   return cmocka_run_group_tests_name("base", tests, NULL, NULL);
 }

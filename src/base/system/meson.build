@@ -2,15 +2,13 @@ system_layer = get_option('system')
 if system_layer == 'auto'
   system_layer = host_machine.system() == 'linux' ? 'linux' : 'posix'
 endif
-system_sources = files('libc.c', system_layer + '.c')
+system_sources = files('libc.c', 'sort.c', system_layer + '.c')
 if is_browser
   system_sources += files('wasm.c', 'no_symbols.c')
 else
   system_sources += files(is_macos ? ['macho.c', 'no_symbols.c'] : ['elf.c', 'elf_endings.c', 'elf_loaded.c'])
   system_sources += files(system_layer + '_machine.c', 'gmp_big.c')
 endif
-is_stable = system_layer == 'linux' and cc.has_header('gnu/libc-version.h')
-system_sources += files(is_stable ? 'glibc_sort.c' : 'posix_sort.c')
 
 # macOS has another name for st_mtim. Its setjmp() makes system calls, and its longjmp() sets the signal mask.
 if is_macos

@@ -1,6 +1,6 @@
-/* posix_sort.c - a merge sort in place, which needs no memory and cannot fail. See sort.h. */
-#include "base/bits.h"
+/* sort.c - a merge sort in place, which needs no memory and cannot fail. See sort.h. */
 #include "base/system/sort.h"
+#include "base/bits.h"
 
 typedef int plain_order(const void *, const void *);
 
