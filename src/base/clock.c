@@ -60,15 +60,16 @@ void clock_request_stop(void) {
 
 /* A user who signals twice does not want to wait for a clean exit. But timeout(1) sends one
  * SIGTERM to the process and another to its group, so a repetition within an instant is the
- * same request. The kernel repeats SIGXCPU every second, and both a batch system and a launcher
- * may send SIGUSR1, so those never count. */
+ * same request. The kernel repeats SIGXCPU every second, both a batch system and a launcher may
+ * send SIGUSR1, and both the shell and the kernel send SIGHUP when a terminal closes. So those
+ * never count. */
 static void on_signal(int number) {
   static _Atomic double first;
   double earlier = 0;
   const double now = clock_real();
   atomic_store(&stop_signal, number);
   clock_request_stop();
-  if (number == SIGXCPU || number == SIGUSR1 ||
+  if (number == SIGXCPU || number == SIGUSR1 || number == SIGHUP ||
       atomic_compare_exchange_strong(&first, &earlier, now) ||
       (number == SIGTERM && now - earlier < SAME_REQUEST_SECONDS))
     return;

@@ -1,7 +1,7 @@
 /* clock.h - a monotonic clock, and requests to stop.
  *
  * After clock_watch_signals(), SIGINT, SIGTERM, SIGHUP, SIGXCPU or SIGUSR1 makes
- * clock_stop_requested() true. A second one of the first three ends the process at once.
+ * clock_stop_requested() true. A second one of the first two ends the process at once.
  *
  * With CAIRN_CLOCK=work, which tests set, clock_now() is the work clock. It advances with the
  * work that is reported to it, and a little with each reading, so that any loop that polls it

@@ -306,6 +306,8 @@ static bool serialize_target(struct search *s, struct sink *sink) {
 
 bool search_serialize(struct search *s, struct sink *sink) {
   struct worker *w = s->worker;
+  if (sink_is_reading(sink))
+    tree_begin_loading(s);
   if (!serialize_stats(s, sink))
     return false;
   serialize_notes(s->result, sink);
@@ -323,6 +325,8 @@ bool search_serialize(struct search *s, struct sink *sink) {
   if (w->engine->serialize != NULL && !w->engine->serialize(w, sink))
     return false;
   sink_section(sink, "end");
+  if (sink_is_reading(sink))
+    tree_end_loading(s);
   return sink_is_ok(sink);
 }
 

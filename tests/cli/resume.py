@@ -6,10 +6,11 @@ import lzma
 import shlex
 import signal
 import sys
+import time
 from pathlib import Path
 
 from harness import ENDLESS, large, main
-from readiness import wait_until
+from readiness import Progress, wait_until
 
 MODEL = """#ifndef N
 #define N 20
@@ -204,6 +205,19 @@ active proctype C() { byte z; do :: d_step { z = (z + 1) % 5; wide[z] = 1 - wide
                 "--max-visits", "200", status=3)
         answer = t.check("m.pml", "--resume", before, "--memory", after, "--max-visits", "9000")
         assert (answer["states"]["stored"], answer["events"]) == (2 * 30 * 10, 3 * 2 * 30 * 10), answer
+
+
+def check_a_closing_terminal_leaves_a_checkpoint(t):
+    """The shell and the kernel each send SIGHUP."""
+    t.file("m.dve", ENDLESS)
+    with Progress() as progress:
+        process = t.start("check", "m.dve", "--checkpoint", "saved", stderr=progress.theirs)
+        wait_until(process, lambda: progress.exceeds(100, "states"))
+        while process.poll() is None:
+            process.send_signal(signal.SIGHUP)
+            time.sleep(0.0005)
+    assert process.returncode == 3, process.returncode
+    assert t.check("m.dve", "--resume", "saved", "--max-states", "1", status=3)["states"]["stored"] > 100
 
 
 if __name__ == "__main__":

@@ -186,5 +186,15 @@ def check_every_three_methods_resume(t):
     assert expect_all_resumed(t, combinations(3)) > 900
 
 
+def check_a_cache_loads_in_the_budget_that_wrote_it(t):
+    """The store has grown into the memory that a fresh search holds back."""
+    t.file("m.dve", GRID.replace("SIDE", "15"))
+    for mib in 2.3, 2.5:
+        words = ["m.dve", "--memory", t.room(mib)]
+        saved = job(t, *words, "--forget", "cache", "--store", "full", "--checkpoint", f"{mib}", "--time", "0.5")
+        resumed = job(t, *words, "--resume", f"{mib}", "--time", "0.25")
+        assert resumed["events"] > saved["events"] > 0, (mib, saved["reason"], resumed["reason"])
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

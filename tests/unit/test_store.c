@@ -581,6 +581,25 @@ static void goes_on_as_if_never_stopped(void **state) {
   file_close(&f);
 }
 
+/* A migration that has no room for a sample is saved at its start, and resumed with more room.
+ */
+static void empty_automaton_loads_over_a_sample(void **state) {
+  (void)state;
+  struct run r = {0};
+  struct file f;
+  uint64_t random = 14;
+  file_open(&f);
+  shapes_random(&r.shapes, 24, true, &random);
+  run_open(&r, "automaton", 20000, 0, 0);
+  r.sampled = true;
+  draw_sample(&r);
+  stop_and_go_on(&r, &f);
+  run_steps(&r, 40, false);
+  expect_sound(&r);
+  run_close(&r);
+  file_close(&f);
+}
+
 /* A store of a few states, saved: no damaged byte is taken, and no memory that runs out while
  * it is loaded is lost. */
 static void refuse_damage(const char *kind, struct file *f) {
@@ -1247,6 +1266,7 @@ int main(int n, char **word) {
       cmocka_unit_test(tree_tells_of_a_row_once),
       cmocka_unit_test(takes_little_memory),
       cmocka_unit_test(goes_on_as_if_never_stopped),
+      cmocka_unit_test(empty_automaton_loads_over_a_sample),
   };
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

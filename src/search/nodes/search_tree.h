@@ -19,6 +19,7 @@ struct tree {
   struct rows one;       /* one row, for look-ups in once.c */
   uint8_t *distinct;     /* the sketch of distinct.h, if states are deleted */
   uint64_t reserve;      /* bytes held back for the tree and the open states */
+  bool regains_reserve;  /* the saved search still had it */
   uint64_t max_stored;   /* states at a time; UINT64_MAX for no limit */
 
   bool is_pruned;     /* tree/prune.c has been at work */

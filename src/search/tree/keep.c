@@ -379,6 +379,19 @@ void tree_report(const struct search *s, struct search_stats *stats) {
   estimate_distinct(tree, stats);
 }
 
+void tree_begin_loading(struct search *s) {
+  if (s->tree != NULL)
+    return_reserve(s->tree);
+}
+
+void tree_end_loading(struct search *s) {
+  struct tree *tree = s->tree;
+  if (tree == NULL || !tree->regains_reserve)
+    return;
+  const uint64_t part = MIN_OF(budget_limit(s->budget) / RESERVE, budget_left(s->budget));
+  tree->reserve = budget_claim(s->budget, BUDGET_OTHER, part) ? part : 0;
+}
+
 bool tree_serialize(struct search *s, struct sink *sink) {
   struct tree *tree = s->tree;
   if (tree == NULL || (!tree->has_nodes && !tree_forgets_once(tree->worker)))
@@ -386,10 +399,7 @@ bool tree_serialize(struct search *s, struct sink *sink) {
   bool has_reserve = tree->reserve > 0;
   sink_pass(sink, &tree->max_stored, sizeof tree->max_stored);
   sink_pass(sink, &has_reserve, sizeof has_reserve);
-  if (sink_is_reading(sink) && !has_reserve && tree->reserve > 0) {
-    budget_return(s->budget, BUDGET_OTHER, tree->reserve);
-    tree->reserve = 0;
-  }
+  tree->regains_reserve = sink_is_reading(sink) && has_reserve;
   if (tree->has_nodes && !tdtree_serialize(&tree->nodes, sink))
     return false;
   sink_pass(sink, &tree->grafted, sizeof tree->grafted);

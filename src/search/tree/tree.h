@@ -50,6 +50,10 @@ void tree_attend(struct worker *);
 bool tree_resume(struct worker *);
 /* True if the average number of visits per state has reached its limit. */
 bool tree_too_many_visits(struct worker *);
+/* These enclose the loading of a whole search. Its parts may have used up the tree's reserve,
+ * so that is claimed last. */
+void tree_begin_loading(struct search *);
+void tree_end_loading(struct search *);
 /* Saves the tree and the forgetting method, or loads them after tree_open(). False if memory
  * ran out or the file was refused. */
 bool tree_serialize(struct search *, struct sink *);

@@ -175,8 +175,10 @@ static bool load_whole(struct sink *sink, struct budget *budget, void **array, u
 }
 
 static bool nodes_load(struct nodes *t, struct budget *budget, struct sink *sink) {
-  uint64_t words = t->dead_capacity / 64;
-  void *key = t->key, *slot = t->slot, *dead = t->dead;
+  uint64_t words = 0;
+  void *key = NULL, *slot = NULL, *dead = NULL;
+  nodes_free(t, budget,
+             BUDGET_STORE); /* a sample may have filled a table that was saved empty */
   t->n = sink_take_count(sink, SAVE_MAX_COUNT);
   t->n_free = sink_take_count(sink, t->n);
   t->free = (uint32_t)sink_take_number(sink);
