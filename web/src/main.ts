@@ -7,6 +7,7 @@ import { Drawings } from "./drawings";
 import { Editor } from "./editor";
 import { modelFirst, readFiles, save } from "./files";
 import { showGuide } from "./guides";
+import { withoutUnused } from "./includes";
 import { fromFragment, isLink, toFragment } from "./link";
 import { sessionOf, showMenu, watchMenu } from "./menu";
 import { shownPanel, showPanel, watchPanels } from "./panels";
@@ -170,9 +171,10 @@ async function openLink(): Promise<void> {
 }
 
 async function share(): Promise<void> {
-  const value = location.href.replace(/#.*/, "") + await toFragment(session.project);
+  const shared = withoutUnused(session.project), names = shared.files.map(file => file.name).join(", ");
+  const value = location.href.replace(/#.*/, "") + await toFragment(shared);
   const field = element("input", { value, readOnly: true, ariaLabel: "The link" });
-  notify(await copy(value) ? "Copied. This link holds the model and its options:" : "This link holds the model and its options:", field);
+  notify(`${await copy(value) ? "Copied. " : ""}This link holds ${names} and the options:`, field);
   field.focus();
   field.select();
 }

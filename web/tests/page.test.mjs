@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, test } from "node:test";
-import { gzipSync } from "node:zlib";
+import { gzipSync, inflateSync } from "node:zlib";
 import { strFromU8, unzipSync } from "fflate";
 import { NATIVE, ROOT } from "./cairn.mjs";
 import { checks, choose, downloaded, ENDLESS, frameOf, linkTo, picture, scene, sees, textOf, write } from "./scene.mjs";
@@ -239,7 +239,11 @@ scene("a model with included files opens, checks and saves", async page => {
   mkdirSync(join(course, "lib"), { recursive: true });
   writeFileSync(join(course, "main.pml"), Buffer.from(`\ufeff${model}`, "utf16le"));
   writeFileSync(join(course, "lib/limits.pml"), Buffer.from("/* é */\n#define LIMIT 3\nbyte b = wrong;\n", "latin1"));
+  writeFileSync(join(course, "marks.txt"), "private\n");
   await choose(page, "Open folder…", course);
+  await page.getByRole("button", { name: "Share a link" }).click();
+  const [, packed] = (await page.getByLabel("The link").inputValue()).split("#1=");
+  assert.deepEqual(JSON.parse(inflateSync(Buffer.from(packed, "base64url"))).files.map(f => f.name), ["main.pml", "lib/limits.pml"]);
   await page.locator("#messages").getByRole("button", { name: "lib/limits.pml:3" }).click();
   await page.keyboard.type("1; byte ");
   await checks(page, /^verified/);
