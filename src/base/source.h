@@ -9,8 +9,9 @@
 #include "base/arena.h"
 
 struct source {
-  const char *name; /* as the user gave it; "<stdin>" for standard input */
-  const char *text; /* NUL-terminated after `length`; may hold NULs */
+  const char *name;  /* as the user gave it; "<stdin>" for standard input */
+  const char *shown; /* the name for reports, with its control characters masked */
+  const char *text;  /* NUL-terminated after `length`; may hold NULs */
   uint32_t length;
   const uint32_t *line; /* start of each line; line[0] is that of line 1 */
   uint32_t n_lines;
@@ -51,7 +52,7 @@ struct source *source_read_as(struct arena *, const char *path, bool exact, cons
 struct source *source_make_clean(struct arena *, const char *name, const char *text,
                                  uint32_t length, const char **why);
 
-/* The text that was read into this arena from a file of this name, or NULL. */
+/* The text that was read into this arena from a file of this name or shown name, or NULL. */
 const struct source *source_of_name(struct arena *, const char *name);
 
 /* The part of a path after its last slash. */

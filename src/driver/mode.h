@@ -34,7 +34,7 @@ struct driver_mode { /* all zero: behave like `cairn check` */
    */
   const char *trail_stem, *trail_suffix;
   bool keeps_trails;
-  bool shares_streams; /* other threads may use standard output and error, as in the library */
+  bool is_trail_name_default; /* the client has given --trail, and not the user */
   /* If set, only unexpected violations leave a trail, with this before the extension of its
    * name. */
   const char *test_suffix;

@@ -2,6 +2,7 @@
 #include "foreign/foreign.h"
 
 #include "base/clock.h"
+#include "base/system/object.h"
 #include "native/untracked.h"
 
 #include <assert.h>
@@ -124,9 +125,12 @@ struct foreign *foreign_open(struct arena *arena, struct diag *diag,
     return NULL;
   f->model = upgrade_model(arena, f->model);
   f->printing_hung = ARENA_NEW(arena, bool);
-  return foreign_shape(f, arena, diag, request) && check_initial(f, arena, diag, request)
-             ? f
-             : NULL;
+  const int64_t blocks = object_heap_blocks();
+  if (!foreign_shape(f, arena, diag, request) || !check_initial(f, arena, diag, request))
+    return NULL;
+  if (f->statics != NULL && object_heap_blocks() == blocks)
+    untracked_snapshot(f->statics); /* `initial` may have filled tables */
+  return f;
 }
 
 /* The model's own invariants come before those of the command line. With `is_serial`, only one

@@ -269,7 +269,7 @@ static void add_actions(struct shape_builder *s) {
     mover[i].name = a->process == NULL ? "model" : a->process;
     mover[i].text = a->name;
     if (a->line > 0)
-      mover[i].position = (struct ts_position){s->request->source->name, a->line, 1};
+      mover[i].position = (struct ts_position){s->request->source->shown, a->line, 1};
   }
   s->f->shape.action = action;
   s->f->shape.n_actions = own + 1;

@@ -8,10 +8,10 @@
 #include "foreign/foreign.h"
 
 #include "base/bits.h"
+#include "base/system/object.h"
 #include "native/untracked.h"
 
 #include <string.h>
-#include <xxhash.h>
 
 struct successor_call {
   struct cairn_out out; /* first, because the model passes it back */
@@ -22,28 +22,16 @@ struct successor_call {
   struct ts_event from, at; /* the cursor; the event of the last successor */
   bool has_begun, is_done;  /* `at` is valid; further successors are ignored */
   bool is_full;
-  bool is_recorded;
-  uint64_t result; /* with is_recorded: a hash of all that the model has reported */
 };
 
-static bool wants_result(const struct foreign *f) {
-  return f->statics != NULL && untracked_wants_result(f->statics, f->shape.max_bytes);
-}
-
-/* `function` tells the model's functions apart. */
-static void record(const struct foreign *f, uint64_t function, const uint8_t *state,
-                   uint64_t result) {
-  untracked_after_call(f->statics, 0);
-  untracked_record(
-      f->statics, XXH3_64bits_withSeed(state, f->shape.max_bytes, bits_seed(function)), result);
-}
-
-static void hash_event(struct successor_call *g, uint32_t action, uint32_t error,
-                       const void *state) {
-  const uint32_t head[] = {action, error};
-  g->result = XXH3_64bits_withSeed(head, sizeof head, bits_seed(g->result));
-  if (state != NULL)
-    g->result = XXH3_64bits_withSeed(state, g->f->shape.max_bytes, g->result);
+/* Calls a function on which the search depends. */
+static enum guard_crash call_watched(const struct foreign *f, void (*call)(void *),
+                                     void *context) {
+  const int64_t blocks = object_heap_blocks();
+  const enum guard_crash crash = foreign_call(f, call, context);
+  if (f->statics != NULL)
+    untracked_after_call(f->statics, 0, blocks);
+  return crash;
 }
 
 static bool is_before(struct ts_event a, struct ts_event b) {
@@ -114,8 +102,6 @@ static bool next_event(struct successor_call *g, uint32_t action) {
 
 static void on_successor(struct cairn_out *out, uint32_t action, const void *state) {
   struct successor_call *g = (struct successor_call *)(void *)out;
-  if (g->is_recorded)
-    hash_event(g, action, TS_NONE, state);
   if (!g->is_done && next_event(g, action))
     append(g, g->at, TS_FINE, 0, state);
 }
@@ -125,8 +111,6 @@ static void on_successor(struct cairn_out *out, uint32_t action, const void *sta
 static void on_failure(struct cairn_out *out, uint32_t action, uint32_t error,
                        const void *state) {
   struct successor_call *g = (struct successor_call *)(void *)out;
-  if (g->is_recorded)
-    hash_event(g, action, error, state);
   if (g->is_done || !next_event(g, action))
     return;
   if (error >= g->f->model->n_errors)
@@ -147,14 +131,11 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
                              .state = state,
                              .skip = skip,
                              .batch = out,
-                             .from = *cursor,
-                             .is_recorded = wants_result(foreign_of(ts))};
+                             .from = *cursor};
   (void)length;
-  const enum guard_crash crash = foreign_call(g.f, call_successors, &g);
+  const enum guard_crash crash = call_watched(g.f, call_successors, &g);
   if (crash == GUARD_STOPPED)
     return TS_STOPPED;
-  if (g.is_recorded)
-    record(g.f, UINT64_MAX, state, g.result + crash);
   if (crash != GUARD_OK && !g.is_done)
     stop_with(&g, g.f->crash_fault + crash - GUARD_SEGV);
   *cursor = g.from;
@@ -175,7 +156,7 @@ static void call_initial(void *context) {
 /* foreign_open() has already checked that this call does not crash. */
 static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   struct initial_call b = {foreign_of(ts), which, row};
-  foreign_call(b.f, call_initial, &b);
+  call_watched(b.f, call_initial, &b);
   return b.f->shape.max_bytes;
 }
 
@@ -201,10 +182,7 @@ static void call_condition(void *context) {
 static int64_t value_of(const struct foreign *f, int (*own)(const void *), uint32_t expression,
                         const uint8_t *state, uint32_t *fault) {
   struct condition_call a = {f, own, expression, state, 0};
-  const enum guard_crash crash = foreign_call(f, call_condition, &a);
-  if (crash == GUARD_OK && wants_result(f))
-    record(f, own != NULL ? (uintptr_t)own : expression, state,
-           own != NULL ? a.value != 0 : (uint64_t)a.value);
+  const enum guard_crash crash = call_watched(f, call_condition, &a);
   *fault = crash == GUARD_OK || crash == GUARD_STOPPED ? TS_NONE
                                                        : f->crash_fault + crash - GUARD_SEGV;
   return a.value;

@@ -271,10 +271,8 @@ static bool run_check(struct cairn *c, const struct command_line *line) {
     return false;
   o->messages = c->messages;
   o->model = c->given.language == NULL ? NULL : &c->given;
-  c->driver =
-      driver_run(&(struct driver_request){.mode.shares_streams = true,
-                                          .options = o,
-                                          .client = {.progress = show_progress, .context = c}});
+  c->driver = driver_run(&(struct driver_request){
+      .options = o, .client = {.progress = show_progress, .context = c}});
   if (c->driver == NULL)
     return false;
   driver_write_reports(c->driver);

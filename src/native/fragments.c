@@ -16,13 +16,13 @@
 #include "base/bits.h"
 #include "base/clock.h"
 #include "base/guard.h"
+#include "base/system/object.h"
 #include "ir/embedded.h"
 
 #include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <xxhash.h>
 
 /* The loaded C code of a model. */
 struct fragments {
@@ -64,45 +64,10 @@ static uint32_t state_length(const struct fragments *p, uint32_t live) {
 }
 
 /* Only c_state and c_track have room for a pointer. */
-static size_t find_address(const struct fragments *p, const uint8_t *bytes, size_t n) {
-  return p->model->embedded->c_states.n > 0 ? untracked_find_address(p->untracked, bytes, n)
-                                            : n;
-}
-
 static void find_addresses(const struct fragments *p, const uint8_t *row, uint32_t live) {
   struct ts_memory *memory = untracked_interface(p->untracked);
-  const size_t n = state_length(p, live);
-  memory->has_addresses = memory->has_addresses || find_address(p, row, n) < n;
-}
-
-/* A new heap block has another address each time, so pointers are left out. */
-static uint64_t hash_result(const struct fragments *p, const struct call_args *c,
-                            enum guard_crash crash) {
-  const bool has_value =
-      c->holds && p->model->embedded->fragments.at[c->fragment]->is_expression;
-  uint64_t hash = bits_seed((uint64_t)(has_value ? (uint32_t)*c->value : 0) << 32 |
-                            (uint64_t)crash << 1 | (c->holds != 0));
-  for (size_t at = 0, end = state_length(p, c->live), n; at < end; at += n + sizeof(void *)) {
-    n = find_address(p, c->row + at, end - at);
-    hash = XXH3_64bits_withSeed(c->row + at, n, hash);
-  }
-  return hash;
-}
-
-static uint64_t hash_call(const struct fragments *p, const struct call_args *c) {
-  const uint64_t seed = bits_seed((uint64_t)c->fragment << 32 | c->self);
-  return XXH3_64bits_withSeed(c->row, state_length(p, c->live),
-                              seed + untracked_interface(p->untracked)->history);
-}
-
-static void record(const struct fragments *p, const struct call_args *c, uint64_t key,
-                   enum guard_crash crash) {
-  struct ts_memory *memory = untracked_interface(p->untracked);
-  untracked_record(p->untracked, key, hash_result(p, c, crash));
-  if (!p->model->embedded->fragments.at[c->fragment]->is_expression) {
-    memory->n_statements++;
-    memory->history = memory->is_on_trial ? key : 0;
-  }
+  if (!memory->has_addresses && p->model->embedded->c_states.n > 0)
+    memory->has_addresses = untracked_has_address(p->untracked, row, state_length(p, live));
 }
 
 /* Implements ts_fragments.call. Returns 0, the number of a crash, TS_FRAGMENT_STOPPED, or
@@ -118,17 +83,10 @@ static uint32_t call(const struct ts_fragments *entry, uint32_t fragment, uint8_
                         .live = live,
                         .value = value,
                         .own_errno = p->own_errno};
-  if (p->untracked != NULL && untracked_interface(p->untracked)->refuses_statements &&
-      !p->model->embedded->fragments.at[fragment]->is_expression)
-    return TS_FRAGMENT_REFUSED;
-  const bool is_recorded =
-      p->untracked != NULL && untracked_wants_result(p->untracked, state_length(p, live));
-  const uint64_t key = is_recorded ? hash_call(p, &c) : 0;
+  const int64_t blocks = object_heap_blocks();
   const enum guard_crash crash = guard_call(call_fragment, &c);
   if (p->untracked != NULL)
-    untracked_after_call(p->untracked, fragment);
-  if (is_recorded && crash != GUARD_STOPPED)
-    record(p, &c, key, crash);
+    untracked_after_call(p->untracked, fragment, blocks);
   if (p->untracked != NULL && untracked_interface(p->untracked)->seeks_addresses)
     find_addresses(p, row, live);
   if (crash == GUARD_ABORT)
@@ -143,8 +101,6 @@ static uint32_t call_by_journal(const struct ts_fragments *entry, uint32_t fragm
                                 uint8_t *row, uint32_t frame, uint32_t self, uint32_t live,
                                 int32_t *value) {
   const struct fragments *p = (const struct fragments *)(const void *)entry;
-  if (untracked_interface(p->untracked)->is_on_trial)
-    return call(entry, fragment, row, frame, self, live, value);
   struct journal_call c = {
       .fragment = fragment, .self = self, .row = row, .length = state_length(p, live)};
   if (!journal_recall(p->journal, &c)) {
@@ -377,7 +333,6 @@ static void open_memory(struct fragments *p, struct imports imports) {
   struct ts_memory *memory = untracked_interface(p->untracked);
   memory->external = imports.external;
   memory->has_addresses = imports.has_foreign_heap && c->c_states.n > 0;
-  memory->has_heap = imports.allocates;
   memory->has_libraries = imports.has_libraries;
   if (c->uses & IR_PUTRAIL)
     memory->requests = &p->table->pan->requests;

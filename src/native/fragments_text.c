@@ -17,7 +17,6 @@ const char fragments_pan_headers[] =
     "#include <stdarg.h>\n#include <sys/stat.h>\n#include <sys/times.h>\n"
     "#include <sys/types.h>\n#include <time.h>\n#include <unistd.h>\n";
 
-/* Thread-local variables become static ones, which untracked.c restores. */
 static const char head[] = "#include <ctype.h>\n"
                            "#include <errno.h>\n"
                            "#include <limits.h>\n"
@@ -25,8 +24,6 @@ static const char head[] = "#include <ctype.h>\n"
                            "#include <stdint.h>\n"
                            "#include <string.h>\n"
                            "typedef unsigned char uchar;\n"
-                           "#define _Thread_local\n"
-                           "#define __thread\n"
                            "#define Printf printf\n"
                            "#define assert(holds) ((holds) ? (void)0 : abort())\n";
 
@@ -356,12 +353,16 @@ void fragments_text(const struct ir_model *model, struct text *t) {
   const struct ir_embedded *c = model->embedded;
   text_puts(t, fragments_pan_headers);
   text_puts(t, "#define CAIRN_RESTORES_HEAP\n");
-  if (c->names_random && !c->defines_random)
+  if ((c->names_random || c->needs_cc) && !c->defines_random)
     text_puts(t, "#define CAIRN_RESTORES_RANDOM\n");
   if (c->needs_cc)
     text_puts(t, "#define CAIRN_LINKS\n");
   text_puts(t, users_prologue);
   text_puts(t, head);
+  /* Thread-local variables become static ones, which untracked.c restores. With linked code
+   * they stay, since a declaration must agree with its definition there. */
+  if (!c->needs_cc)
+    text_puts(t, "#define _Thread_local\n#define __thread\n");
   put_frames(t, model);
   pan_names_define(c->uses, t);
   put_own(t, model);

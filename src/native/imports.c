@@ -53,12 +53,6 @@ static const char for_files[] =
     " access clearerr close creat fclose feof ferror fgetc fgets fileno fopen fread fscanf "
     "fseek fstat ftell getc getdelim getline lseek mkdir open remove rename rewind "
     "stat ungetc unlink ";
-/* These have no effect outside the process during a trial (base/trial_files.h). */
-static const char confined[] =
-    " access asctime clearerr ctime ctime_r fclose feof ferror fgetc fgets fopen fread fscanf "
-    "fseek ftell getc getdelim getline gmtime gmtime_r localtime localtime_r mktime "
-    "pthread_mutex_destroy pthread_mutex_init pthread_mutex_lock pthread_mutex_trylock "
-    "pthread_mutex_unlock rewind stat strftime strtok ungetc ";
 static const char for_input[] =
     " dlsym dup dup2 fdopen getchar gets getwchar read readv recv scanf stdin stdinp syscall "
     "vscanf wscanf ";
@@ -74,7 +68,7 @@ struct findings {
   const struct ir_model *model;
   const char *external;  /* the first name with external state, or NULL */
   const char *allocator; /* one whose blocks are not restored, or NULL */
-  bool is_unconfined, outlasts_load, reads_input, uses_errno, uses_environment, allocates;
+  bool outlasts_load, reads_input, uses_errno, uses_environment;
 };
 
 struct name {
@@ -115,7 +109,6 @@ static bool is_mathematical(struct name name) {
 }
 
 static void note_external(struct findings *f, const char *name) {
-  f->is_unconfined |= !is_in(confined, plain_name(name));
   if (f->external == NULL)
     f->external = arena_printf(f->model->arena, "%s", name);
 }
@@ -125,13 +118,11 @@ static void note_import(void *findings, const char *symbol) {
   const struct name name = plain_name(symbol);
   if (strncmp(symbol, of_pan, strlen(of_pan)) == 0) {
     note_external(f, symbol + strlen(of_pan));
-    f->is_unconfined = true;
   } else if (is_in(" errno errno_location ", name)) {
     f->uses_errno = true;
   } else if (is_in(" getenv ", name)) {
     f->uses_environment = true;
   } else if (is_in(replaced_allocators, name) || is_in(other_allocators, name)) {
-    f->allocates = true;
     if (f->model->embedded->needs_cc || is_in(other_allocators, name))
       f->allocator = arena_printf(f->model->arena, "%s", name.at);
   } else if (!is_in(stateless, name) && !is_in(reentrant, name) && !is_mathematical(name)) {
@@ -188,14 +179,15 @@ struct imports imports_examine(const struct ir_model *model, const struct users_
   struct object_traits traits = {0};
   if (code->cc.handle == NULL || !object_imports(code->cc.handle, note_import, &f, &traits))
     note_words(&f);
-  if (f.allocator != NULL && (c->calls_at_start || traits.has_constructors))
+  const bool hides_heap = f.allocator != NULL && (c->calls_at_start || traits.has_constructors);
+  if (hides_heap)
     note_external(&f, f.allocator);
   if (traits.has_thread_locals)
     note_external(&f, "thread-local variables");
   f.outlasts_load |= f.reads_input;
   const bool was_used =
       (f.outlasts_load || traits.has_libraries) && atomic_exchange(&is_process_used, true);
-  struct imports imports = {.has_libraries = traits.has_libraries, .allocates = f.allocates};
+  struct imports imports = {.has_libraries = traits.has_libraries};
   imports.has_foreign_heap = f.allocator != NULL;
   imports.own_errno = f.uses_errno ? ARENA_NEW(model->arena, int) : NULL;
   imports.environment = f.uses_environment ? open_environment(model->arena) : NULL;
@@ -207,8 +199,7 @@ struct imports imports_examine(const struct ir_model *model, const struct users_
     *imports.external = (struct ts_external){
         .name = f.external,
         .reads_input = f.reads_input,
-        .allows_trials = !f.is_unconfined && !f.reads_input && !c->calls_at_start &&
-                         !traits.has_constructors && object_substitute("fopen") != NULL,
+        .hides_heap = hides_heap,
         .doubt_of_load =
             is_dirty || (was_used && f.outlasts_load) ? TS_DOUBT_EARLIER_RUN : TS_DOUBT_NONE};
   }

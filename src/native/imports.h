@@ -22,7 +22,6 @@ struct imports {
   bool has_libraries;           /* shared libraries were loaded with the code */
   int *own_errno; /* the code's errno between its calls; NULL if it does not use errno */
   struct environment *environment; /* NULL if it does not call getenv */
-  bool allocates;
   bool has_foreign_heap; /* its blocks may lie anywhere, so any state may point to one */
 };
 

@@ -1,17 +1,12 @@
 /* untracked.c - snapshots of the memory of embedded C, to restore it and to detect changes.
  *
  * The memory is restored in place, because the initial state may hold pointers into it. It is
- * cut into chunks, and chunks of zeros need no copy. Small memory is compared with the snapshot
- * after every call. Larger memory is compared after the first calls of each fragment, then at
- * intervals that keep the cost per call constant, and at the end.
+ * cut into chunks, and chunks of zeros need no copy.
  *
- * The search does not restore this memory when it moves to another state, so after a change the
- * successors of a state may depend on the order of the search. To detect that, the results of
- * calls are then kept in a small cache, and compared.
- *
- * External state may rule that test out. Then only the set-up may change the memory: the first
- * call of each statement that a single process runs before its first choice or loop. Other
- * changes are detected by a hash.
+ * The search does not restore this memory when it moves to another state, so after a change it
+ * proves nothing. A later call may undo a change, so the memory is compared with the snapshot
+ * after every call, until it first differs. Of the heap, only the blocks from the initial
+ * values are compared: any other block that outlives its call counts as a change.
  */
 #include "native/untracked.h"
 
@@ -21,23 +16,16 @@
 
 #include "base/clock.h"
 #include "base/system/object.h"
-#include "base/trial_files.h"
 
 #include <assert.h>
 #include <ctype.h>
-#include <pthread.h>
 #include <stdio.h>
 #include <string.h>
-#include <xxhash.h>
 
 enum {
   CHUNK_BYTES = 4096,
   LARGE_BYTES = 256 << 10,
-  BYTES_PER_NANOSECOND = 8,  /* the speed of a pass over the memory, for the work clock */
-  BYTES_PER_CALL = 512,      /* compared on average */
-  EAGER_BYTES = 16 << 20,    /* compared for each fragment before the intervals start */
-  RECORDED_BYTES = 64 << 20, /* bounds the states that follow one TS_MEMORY_RECORD */
-  RESULTS = 1 << 13,
+  BYTES_PER_NANOSECOND = 8, /* the speed of a pass over the memory, for the work clock */
   MAX_NAMED = 8,
   NAME_BYTES = 80
 };
@@ -56,8 +44,10 @@ struct chunk {
   uint8_t *aside;  /* contents at the last TS_MEMORY_SET_ASIDE; NULL: equal to `initial` */
 };
 
-struct result {
-  uint64_t call, hash;
+/* Thread-local variables are compared, but not restored: they count as external state. */
+struct thread_chunk {
+  size_t module, offset, bytes;
+  const uint8_t *initial;
 };
 
 struct untracked {
@@ -76,18 +66,16 @@ struct untracked {
   struct {
     struct chunk *at;
     uint32_t n, capacity;
-  } chunks, loaded;               /* the latest snapshot, and the first */
+  } chunks, loaded; /* the latest snapshot, and the first */
+  struct {
+    struct thread_chunk *at;
+    uint32_t n, capacity;
+  } thread_chunks;
   struct region named[MAX_NAMED]; /* the changed variables whose names were looked up */
   uint32_t n_named;
-  char names[MAX_NAMED * (NAME_BYTES + 4)]; /* the text of ts_memory.variables */
-  struct result *results;                   /* [RESULTS], by the hash of the call; or NULL */
-  int64_t recording;                        /* what is left of RECORDED_BYTES */
-  pthread_t recorder;                       /* the only thread whose calls are recorded */
-  uint32_t n_fragments;
-  int64_t *credit;          /* by fragment: bytes that may be compared after its calls */
-  uint64_t unchecked_calls; /* calls since the last comparison */
-  bool *is_setup;           /* by fragment: its next call belongs to the set-up */
-  uint64_t hash; /* covers the contents at the last comparison, while watches_setup() */
+  char names[(MAX_NAMED + 2) * (NAME_BYTES + 4)]; /* the text of ts_memory.variables */
+  atomic_bool has_witness;                        /* some thread has seen a change */
+  bool has_new_blocks;                            /* the change includes the heap */
   bool has_mark;
   bool is_at_mark; /* no call has happened since the memory was equal to the mark */
 };
@@ -118,14 +106,36 @@ static void note_region(void *untracked, const void *at, size_t bytes, int add) 
     remove_region(untracked, begin, begin + bytes);
 }
 
+static void add_thread_block(void *untracked, size_t module, size_t bytes) {
+  note_region(untracked, object_thread_block(module), bytes, 1);
+}
+
+/* Moves what is left of this thread's block from the regions to the thread's chunks. */
+static void take_thread_block(void *untracked, size_t module, size_t bytes) {
+  struct untracked *u = untracked;
+  const uintptr_t block = (uintptr_t)object_thread_block(module);
+  for (uint32_t i = 0; i < u->regions.n; i++) {
+    const uintptr_t begin = MAX_OF(u->regions.at[i].begin, block);
+    const uintptr_t end = MIN_OF(u->regions.at[i].end, block + bytes);
+    if (begin < end)
+      *ARENA_PUSH(u->arena, &u->thread_chunks) = (struct thread_chunk){
+          module, begin - block, end - begin,
+          memcpy(arena_alloc(u->arena, end - begin), (const void *)begin, end - begin)};
+  }
+  remove_region(u, block, block + bytes);
+}
+
 /* Starts with all writable data of the compiled code: a shared object from the system compiler
  * (cc), or the memory block of libtcc. */
 static void find_regions(struct untracked *u) {
-  u->regions.n = 0;
-  if (u->code->cc.symbol != NULL)
-    object_variables(u->code->cc.symbol, note_region, u);
-  else
+  const void *object = u->code->cc.symbol;
+  u->regions.n = u->thread_chunks.n = 0;
+  if (object != NULL) {
+    object_variables(object, note_region, u);
+    object_thread_blocks(object, add_thread_block, u);
+  } else {
     note_region(u, u->code->tcc.memory, u->code->tcc.bytes, 1);
+  }
   if (u->imports.own_errno != NULL)
     note_region(u, u->imports.own_errno, sizeof(int), 1);
   const struct environment *e = u->imports.environment;
@@ -133,53 +143,8 @@ static void find_regions(struct untracked *u) {
     note_region(u, e->at[i].text, e->at[i].bytes, 1);
   if (u->list_regions != NULL)
     u->list_regions(note_region, u);
-}
-
-static void forget_results(struct untracked *u) {
-  if (u->results != NULL)
-    budget_free(u->budget, BUDGET_OTHER, u->results, RESULTS * sizeof *u->results);
-  u->results = NULL;
-}
-
-static bool watches_setup(const struct untracked *u) {
-  return u->imports.external != NULL && !u->memory.changes_after_setup &&
-         !u->memory.is_on_trial;
-}
-
-/* True if the hash has changed. */
-static bool renew_hash(struct untracked *u) {
-  const uint64_t before = u->hash;
-  u->hash = 0;
-  for (uint32_t i = 0; i < u->chunks.n; i++)
-    u->hash = XXH3_64bits_withSeed(u->chunks.at[i].at, u->chunks.at[i].bytes, u->hash);
-  return u->hash != before;
-}
-
-/* The only edge that leaves the location, if exactly `n_entries` lead there; or NULL. */
-static const struct ir_edge *only_edge(const struct ir_process *p, uint32_t location,
-                                       uint32_t n_entries) {
-  const struct ir_edge *found = NULL;
-  uint32_t n_in = 0, n_out = 0;
-  for (uint32_t i = 0; i < p->n_edges; i++) {
-    const struct ir_edge *e = ir_original_edge(p, i);
-    n_in += e->to == location && !(e->flags & IR_ENDS);
-    n_out += e->from == location;
-    found = e->from == location ? e : found;
-  }
-  return n_in == n_entries && n_out == 1 && !(found->flags & IR_ENDS) ? found : NULL;
-}
-
-/* Marks the set-up of a process, and that of the processes which it starts meanwhile. */
-static void mark_setup(struct untracked *u, const struct ir_process *p) {
-  for (const struct ir_edge *e = only_edge(p, p->initial, 0); e != NULL;
-       e = only_edge(p, e->to, 1))
-    for (uint32_t i = 0; i < e->n_effects; i++) {
-      const struct ir_effect *f = &e->effect[i];
-      if (f->kind == IR_C_CODE)
-        u->is_setup[f->fragment->number] = true;
-      else if (f->kind == IR_RUN && f->process->max_instances == 1)
-        mark_setup(u, f->process);
-    }
+  if (object != NULL)
+    object_thread_blocks(object, take_thread_block, u);
 }
 
 /* Cuts the regions into chunks and saves their current contents as the initial ones. */
@@ -187,16 +152,12 @@ void untracked_snapshot(struct untracked *u) {
   struct arena *arena = u->arena;
   assert(!u->has_mark);
   find_regions(u);
-  u->memory.has_changed = u->memory.changes_after_setup = false;
+  u->memory.has_changed = u->has_witness = false;
   u->memory.variables = NULL;
   u->n_named = 0;
-  forget_results(u);
   u->memory.position = (struct ts_position){0};
   memset(&u->chunks, 0, sizeof u->chunks);
   u->memory.bytes = 0;
-  u->unchecked_calls = 0;
-  for (uint32_t i = 0; i < u->n_fragments; i++)
-    u->credit[i] = EAGER_BYTES;
   for (uint32_t i = 0; i < u->regions.n; i++) {
     const struct region r = u->regions.at[i];
     for (uintptr_t at = r.begin; at < r.end; at += CHUNK_BYTES) {
@@ -208,15 +169,16 @@ void untracked_snapshot(struct untracked *u) {
     }
   }
   u->memory.is_large = u->memory.bytes >= LARGE_BYTES;
-  if (!watches_setup(u))
-    return;
-  renew_hash(u);
-  for (uint32_t i = 0; i < u->model->n_active; i++)
-    if (ir_is_single(u->model, u->model->active[i]))
-      mark_setup(u, u->model->active[i]);
 }
 
 /* ---- detecting changes ---- */
+
+static void list_words(struct untracked *u, const char *words, const char *quote) {
+  const size_t n = u->memory.variables != NULL ? strlen(u->names) : 0;
+  snprintf(u->names + n, sizeof u->names - n, "%s%s%s%s", n > 0 ? ", " : "", quote, words,
+           quote);
+  u->memory.variables = u->names;
+}
 
 /* Compilers add a number or the function's name to that of a static local, after or before a
  * dot. users.inc has variables that stand for the heap and for the generators. */
@@ -224,16 +186,12 @@ static void list_name(struct untracked *u, char *symbol) {
   char *dot = strrchr(symbol, '.');
   for (; dot != NULL && isdigit((unsigned char)dot[1]); dot = strrchr(symbol, '.'))
     *dot = '\0';
-  const char *meaning = strcmp(symbol, "cairn_blocks") == 0      ? "the heap"
-                        : strcmp(symbol, "cairn_generator") == 0 ? "the state of rand()"
-                                                                 : NULL;
-  const size_t n = u->memory.variables != NULL ? strlen(u->names) : 0;
-  snprintf(u->names + n, sizeof u->names - n, meaning != NULL ? "%s%s" : "%s'%s'",
-           n > 0 ? ", " : "",
-           meaning != NULL ? meaning
-           : dot != NULL   ? dot + 1
-                           : symbol);
-  u->memory.variables = u->names;
+  if (strcmp(symbol, "cairn_blocks") == 0)
+    u->has_new_blocks = true;
+  else if (strcmp(symbol, "cairn_generator") == 0)
+    list_words(u, "the state of rand()", "");
+  else
+    list_words(u, dot != NULL ? dot + 1 : symbol, "'");
 }
 
 /* Adds the variable at this changed byte to the list, and returns its end. Without a name, the
@@ -265,60 +223,44 @@ static void name_changes(struct untracked *u) {
   }
 }
 
-/* Sets has_changed, for good, if a call has left the memory different from the snapshot. */
-static void compare(struct untracked *u) {
-  for (uint32_t i = 0; u->unchecked_calls > 0 && i < u->chunks.n && !u->memory.has_changed;
-       i++) {
-    const struct chunk *c = &u->chunks.at[i];
-    if (memcmp(c->at, c->initial, c->bytes) != 0) {
-      u->memory.has_changed = true;
-      name_changes(u);
-    }
+static bool chunks_differ(const struct untracked *u) {
+  for (const struct chunk *c = u->chunks.at; c < u->chunks.at + u->chunks.n; c++)
+    if (memcmp(c->at, c->initial, c->bytes) != 0)
+      return true;
+  return false;
+}
+
+static bool thread_chunks_differ(const struct untracked *u) {
+  for (uint32_t i = 0; i < u->thread_chunks.n; i++) {
+    const struct thread_chunk *c = &u->thread_chunks.at[i];
+    if (memcmp(object_thread_block(c->module) + c->offset, c->initial, c->bytes) != 0)
+      return true;
   }
-  if (u->unchecked_calls > 0 && u->memory.has_changed && watches_setup(u))
-    u->memory.changes_after_setup = renew_hash(u);
-  u->unchecked_calls = 0;
+  return false;
 }
 
-/* Compares the memory if the fragment has credit left. A change is attributed to the fragment
- * only if no other call happened since the last comparison. */
-void untracked_after_call(struct untracked *u, uint32_t fragment) {
-  u->is_at_mark = false;
-  if (u->memory.has_changed && !watches_setup(u))
+/* Several threads may call a model in C. The first that sees a change describes it. */
+void untracked_after_call(struct untracked *u, uint32_t fragment, int64_t blocks_before) {
+  if (u->is_at_mark)
+    u->is_at_mark = false;
+  if (u->has_witness)
     return;
-  if (u->is_setup[fragment])
-    renew_hash(u);
-  u->is_setup[fragment] = false;
-  const bool is_only_suspect = u->unchecked_calls++ == 0 && !u->memory.has_changed;
-  u->credit[fragment] += BYTES_PER_CALL;
-  if (u->credit[fragment] < 0)
+  if (u->memory.is_large)
+    clock_spend(u->memory.bytes / BYTES_PER_NANOSECOND);
+  const bool has_new_blocks = object_heap_blocks() > blocks_before;
+  const bool is_thread_local = thread_chunks_differ(u);
+  if (!(has_new_blocks || is_thread_local || chunks_differ(u)) ||
+      atomic_exchange(&u->has_witness, true))
     return;
-  u->credit[fragment] -= (int64_t)u->memory.bytes;
-  compare(u);
-  if (u->memory.has_changed && is_only_suspect && u->model != NULL)
+  u->has_new_blocks = has_new_blocks;
+  name_changes(u);
+  if (u->has_new_blocks)
+    list_words(u, "the heap", "");
+  if (is_thread_local)
+    list_words(u, "a thread-local variable", "");
+  if (u->model != NULL)
     u->memory.position = ir_position(u->model->embedded->fragments.at[fragment]->span);
-}
-
-/* ---- comparing results ---- */
-
-bool untracked_wants_result(struct untracked *u, size_t length) {
-  if (!pthread_equal(u->recorder, pthread_self()) || u->recording <= 0)
-    return false;
-  u->recording -= (int64_t)length + BYTES_PER_CALL;
-  return true;
-}
-
-/* Without memory for the cache, only the errors on walks show a dependence. A search does not
- * keep ts_memory.history, so its calls of fragments are compared only with those of walks. */
-void untracked_record(struct untracked *u, uint64_t call, uint64_t result) {
-  if (u->results == NULL && u->memory.has_changed)
-    u->results = budget_alloc(u->budget, BUDGET_OTHER, RESULTS * sizeof *u->results);
-  if (u->results == NULL || trial_files_have_failed())
-    return;
-  struct result *r = &u->results[call % RESULTS];
-  u->memory.decides_steps |=
-      r->call == call && r->hash != result && (u->model == NULL || u->memory.is_on_trial);
-  *r = (struct result){call, result};
+  u->memory.has_changed = true;
 }
 
 /* ---- addresses ---- */
@@ -340,13 +282,13 @@ static bool may_be_address(const struct untracked *u, uintptr_t value) {
 }
 
 /* Nothing in a state is aligned. */
-size_t untracked_find_address(const struct untracked *u, const uint8_t *bytes, size_t n) {
+bool untracked_has_address(const struct untracked *u, const uint8_t *bytes, size_t n) {
   for (uintptr_t i = 0, value; i + sizeof value <= n; i++) {
     memcpy(&value, bytes + i, sizeof value);
     if (may_be_address(u, value))
-      return i;
+      return true;
   }
-  return n;
+  return false;
 }
 
 /* ---- restoring ---- */
@@ -359,8 +301,6 @@ static void restore(struct untracked *u) {
     if (memcmp(c->at, wanted, c->bytes) != 0)
       memcpy(c->at, wanted, c->bytes);
   }
-  if (u->memory.has_changed && watches_setup(u))
-    renew_hash(u);
 }
 
 static void forget_mark(struct untracked *u) {
@@ -419,29 +359,18 @@ static void take_back(struct untracked *u) {
 
 static void request(struct ts_memory *memory, enum ts_memory_request what) {
   struct untracked *u = (struct untracked *)(void *)memory;
-  if (what == TS_MEMORY_RECORD)
-    u->recording = RECORDED_BYTES;
-  if (what == TS_MEMORY_NAME)
-    name_changes(u);
-  if (what == TS_MEMORY_RECORD || what == TS_MEMORY_NAME)
-    return;
-  const bool is_intercepted =
-      u->journal != NULL && !memory->is_on_trial && journal_intercept(u->journal, what);
-  if (what == TS_MEMORY_END || (is_intercepted && what != TS_MEMORY_COMPARE))
+  if ((u->journal != NULL && journal_intercept(u->journal, what)) || what == TS_MEMORY_END)
     return;
   if (what == TS_MEMORY_RETRACE)
     what = TS_MEMORY_MARK;
   if (u->is_at_mark && (what == TS_MEMORY_MARK || what == TS_MEMORY_REWIND))
     return;
-  if (memory->is_large && what != TS_MEMORY_COMPARE)
+  if (memory->is_large)
     clock_spend(u->memory.bytes / BYTES_PER_NANOSECOND);
-  if (u->imports.environment != NULL && (what == TS_MEMORY_BEGIN || what == TS_MEMORY_RESET))
-    u->unchecked_calls++; /* other loads share it */
-  if (u->model == NULL)
-    u->unchecked_calls++;
-  compare(u);
   if (what == TS_MEMORY_BEGIN || what == TS_MEMORY_RESET) {
     forget_mark(u);
+    if (u->imports.environment != NULL && chunks_differ(u)) /* other loads share it */
+      memory->has_changed = true;
     restore(u);
   } else if (what == TS_MEMORY_MARK) {
     u->has_mark = mark(u);
@@ -460,9 +389,6 @@ static struct untracked *open_copy(struct untracked of) {
   struct untracked *u = ARENA_NEW(of.arena, struct untracked);
   *u = of;
   u->memory.request = request;
-  u->recorder = pthread_self();
-  u->credit = ARENA_ARRAY(u->arena, u->n_fragments + (size_t)1, int64_t);
-  u->is_setup = ARENA_ARRAY(u->arena, u->n_fragments + (size_t)1, bool);
   untracked_snapshot(u);
   u->loaded = u->chunks;
   return u;
@@ -477,13 +403,12 @@ struct untracked *untracked_open(const struct ir_model *model, const struct user
                                       .imports = *imports,
                                       .list_regions = regions,
                                       .journal = journal,
-                                      .budget = budget,
-                                      .n_fragments = model->embedded->fragments.n});
+                                      .budget = budget});
 }
 
 struct untracked *untracked_open_statics(struct arena *arena, const struct users_code *code) {
-  return open_copy((struct untracked){
-      .arena = arena, .code = code, .budget = arena_budget(arena), .n_fragments = 1});
+  return open_copy(
+      (struct untracked){.arena = arena, .code = code, .budget = arena_budget(arena)});
 }
 
 void untracked_reload(struct untracked *u) {
@@ -496,7 +421,6 @@ void untracked_reload(struct untracked *u) {
 void untracked_close(struct untracked *u) {
   if (u == NULL)
     return;
-  forget_results(u);
   forget_mark(u);
   for (uint32_t i = 0; i < u->chunks.n; i++) {
     struct chunk *c = &u->chunks.at[i];

@@ -21,8 +21,7 @@ typedef void untracked_regions(void (*report)(void *context, const void *at, siz
 struct untracked *untracked_open(const struct ir_model *, const struct users_code *,
                                  const struct imports *, untracked_regions *, struct journal *,
                                  struct budget *);
-/* The same for a model written in C. It counts as one fragment, and need not report its calls.
- */
+/* The same for a model written in C, whose memory is watched but never restored. */
 struct untracked *untracked_open_statics(struct arena *, const struct users_code *);
 /* Replaces the initial contents by the current ones, and forgets that there was a change. */
 void untracked_snapshot(struct untracked *);
@@ -30,15 +29,11 @@ void untracked_snapshot(struct untracked *);
 void untracked_reload(struct untracked *);
 void untracked_close(struct untracked *);
 
-/* Checks for a change after a fragment has run. */
-void untracked_after_call(struct untracked *, uint32_t fragment);
-/* Whether the result of the next call, in a state of this length, is to be recorded. */
-bool untracked_wants_result(struct untracked *, size_t length);
-/* Call after untracked_after_call(), with hashes of the call and its state, and of its result.
- * Sets ts_memory.decides_steps if the same call has had another result. */
-void untracked_record(struct untracked *, uint64_t call, uint64_t result);
-/* The offset of the first word in these bytes of a state that may be a pointer, or n. */
-size_t untracked_find_address(const struct untracked *, const uint8_t *bytes, size_t n);
+/* Checks for a change after a call of the code, on the thread that made it. `blocks_before` is
+ * what object_heap_blocks() returned before the call. A model in C has no fragments. */
+void untracked_after_call(struct untracked *, uint32_t fragment, int64_t blocks_before);
+/* Whether some word in these bytes of a state may be a pointer. */
+bool untracked_has_address(const struct untracked *, const uint8_t *bytes, size_t n);
 
 struct ts_memory *untracked_interface(struct untracked *);
 

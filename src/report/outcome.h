@@ -191,7 +191,6 @@ struct outcome {
   uint32_t n_dead;
   bool ends_are_errors;      /* a deadlock or invalid end state is an error */
   const char *external;      /* ts_external.name, or NULL */
-  bool is_c_untested;        /* `external` rules out the test of ts/check/dependence.h */
   bool has_changed_c_memory; /* ts_memory.has_changed */
   bool has_unmatched;        /* the model has "UnMatched" memory */
   bool is_partial;    /* a claim may have kept this search from some states of the system */

@@ -15,9 +15,6 @@ enum ts_memory_request {
   TS_MEMORY_MARK,      /* remember the current contents */
   TS_MEMORY_REWIND,    /* restore the marked contents, if any, to fire an event a second time */
   TS_MEMORY_RETRACE,   /* mark, in a search that follows a path again until it rewinds */
-  TS_MEMORY_COMPARE,   /* update `has_changed` */
-  TS_MEMORY_RECORD,    /* compare the results of the next calls, for `decides_steps` */
-  TS_MEMORY_NAME,      /* add the variables that differ from the start to `variables` */
   TS_MEMORY_SET_ASIDE, /* save the contents of a search that pauses for another, and reset */
   TS_MEMORY_TAKE_BACK  /* restore those */
 };
@@ -45,7 +42,7 @@ enum ts_doubt {
 struct ts_external {
   const char *name; /* names something through which the code reaches external state */
   bool reads_input;
-  bool allows_trials;  /* the code can run again, and change nothing outside the process */
+  bool hides_heap; /* it may have blocks from before the search, whose changes are not seen */
   enum ts_doubt doubt; /* what has arisen since TS_MEMORY_BEGIN */
   /* The driver may raise these before the first search: */
   enum ts_doubt doubt_of_load; /* applies to every search */
@@ -54,25 +51,13 @@ struct ts_external {
 
 struct ts_memory {
   void (*request)(struct ts_memory *, enum ts_memory_request);
-  bool has_changed;             /* it has changed at some time since the model was loaded */
-  bool changes_after_setup;     /* kept only with external state; see native/untracked.c */
+  atomic_bool has_changed;      /* it has changed at some time since the model was loaded */
   bool is_aside;                /* TS_MEMORY_SET_ASIDE has had the memory for its copy */
   bool is_large;                /* a request takes far longer than an ordinary event */
   bool seeks_addresses;         /* the caller wants `has_addresses` kept up to date */
   bool has_addresses;           /* some state may hold a pointer */
   bool has_libraries;           /* it includes the variables of shared libraries */
   struct ts_external *external; /* NULL: the model has no external state */
-  bool has_heap;                /* the code allocates blocks, which a rewind does not restore */
-  /* Set by the test of check/dependence.h: */
-  bool is_on_trial;        /* requests and calls pass by the journal */
-  bool refuses_statements; /* each c_code is a model error, and does not run */
-  /* A hash of the c_code that the current event has run, which may pass values on in this
-   * memory. The test clears it, and only calls with the same hash are compared. */
-  uint64_t history;
-  /* What that test finds: */
-  bool decides_steps;    /* as two results of one call in one state, or a walk, have shown */
-  uint64_t n_statements; /* the recorded calls of c_code */
-  uint32_t rigour; /* the rigour of the test that it has passed (check/dependence.h), or 0 */
   size_t bytes;
   const char *variables;       /* some that have changed, as a list in words; NULL: unknown */
   struct ts_position position; /* the code that changed it; file NULL: unknown */
@@ -102,7 +87,6 @@ static inline bool ts_memory_is_large(const struct ts *ts) {
 }
 
 static inline bool ts_memory_has_changed(const struct ts *ts) {
-  ts_memory_request(ts, TS_MEMORY_COMPARE);
   return ts->memory != NULL && ts->memory->has_changed;
 }
 
@@ -112,9 +96,7 @@ static inline struct ts_memory *ts_watched_memory(const struct ts *ts) {
 }
 
 static inline bool ts_watched_has_changed(const struct ts *ts) {
-  struct ts_memory *memory = ts_watched_memory(ts);
-  if (memory != NULL)
-    memory->request(memory, TS_MEMORY_COMPARE);
+  const struct ts_memory *memory = ts_watched_memory(ts);
   return memory != NULL && memory->has_changed;
 }
 

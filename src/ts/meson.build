@@ -4,7 +4,7 @@ ts_lib = static_library('ts', files(
   'quotient.c', 'sets.c', 'symmetry.c', 'ts.c',
   'unmatched.c', 'words.c', 'drawn.c', 'reductions.c', 'samples.c', 'survey.c', 'stepper.c', 'recorder.c',
   'restricted.c',
-  'check/dependence.c', 'check/diamond.c', 'check/layout.c', 'check/merge_dead.c', 'check/self_check.c',
+  'check/diamond.c', 'check/layout.c', 'check/merge_dead.c', 'check/self_check.c',
   'check/checker.c', 'check/commutation.c', 'check/fingerprints.c', 'check/persistence.c', 'check/por_check.c',
   'check/fair_check.c', 'check/join_check.c',
   'check/symmetry_check.c', 'check/audit.c', 'check/lockstep.c', 'check/real_sets.c',

@@ -1,18 +1,18 @@
 /* elf_endings.c - substitutes for the C library's functions that end the process or its thread,
- * and the table of all substitutes. See object.h.
+ * and for its allocator, and the table of all substitutes. See object.h.
  *
- * Each tells the guard first (base/guard.h), which returns only if the caller may do as it
- * asks, as in a child that user code has forked.
+ * Each of the former tells the guard first (base/guard.h), which returns only if the caller may
+ * do as it asks, as in a child that user code has forked.
  */
 #include "base/system/object.h"
 
 #include "base/bits.h"
 #include "base/guard.h"
-#include "base/trial_files.h"
 
 #include <dlfcn.h>
 #include <err.h>
 #include <errno.h>
+#include <malloc.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -147,6 +147,40 @@ static int on_pthread_kill(pthread_t thread, int number) {
   return pthread_kill(thread, number);
 }
 
+static _Thread_local int64_t n_blocks;
+
+int64_t object_heap_blocks(void) {
+  return n_blocks;
+}
+
+#define ALLOCATOR(name, parameters, arguments)                                                 \
+  static void *on_##name parameters {                                                          \
+    void *block = name arguments;                                                              \
+    n_blocks += block != NULL;                                                                 \
+    return block;                                                                              \
+  }
+ALLOCATOR(malloc, (size_t bytes), (bytes))
+ALLOCATOR(calloc, (size_t n, size_t bytes), (n, bytes))
+ALLOCATOR(aligned_alloc, (size_t alignment, size_t bytes), (alignment, bytes))
+ALLOCATOR(memalign, (size_t alignment, size_t bytes), (alignment, bytes))
+ALLOCATOR(strdup, (const char *text), (text))
+ALLOCATOR(strndup, (const char *text, size_t n), (text, n))
+
+static int on_posix_memalign(void **block, size_t alignment, size_t bytes) {
+  const int error = posix_memalign(block, alignment, bytes);
+  n_blocks += error == 0;
+  return error;
+}
+
+static void *on_realloc(void *block, size_t bytes) {
+  return block == NULL ? on_malloc(bytes) : realloc(block, bytes);
+}
+
+static void on_free(void *block) {
+  n_blocks -= block != NULL;
+  free(block);
+}
+
 /* The guard does not notice the child of vfork(), so that becomes fork(). */
 static const struct {
   const char *name;
@@ -181,9 +215,15 @@ static const struct {
     BY("sigqueue", on_sigqueue),
     BY("pthread_kill", on_pthread_kill),
     BY("vfork", fork),
-    BY("fopen", trial_files_open),
-    BY("fopen64", trial_files_open),
-    BY("fclose", trial_files_close)};
+    BY("malloc", on_malloc),
+    BY("calloc", on_calloc),
+    BY("aligned_alloc", on_aligned_alloc),
+    BY("memalign", on_memalign),
+    BY("strdup", on_strdup),
+    BY("strndup", on_strndup),
+    BY("posix_memalign", on_posix_memalign),
+    BY("realloc", on_realloc),
+    BY("free", on_free)};
 enum { SUBSTITUTES = COUNT_OF(substitutes) };
 
 const void *object_substitute(const char *name) {

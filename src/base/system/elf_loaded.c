@@ -23,6 +23,7 @@ struct object {
   uintptr_t base;
   const elf_segment *segment;
   uint32_t n_segments;
+  size_t module; /* the number of its thread-local block */
 };
 
 struct group {
@@ -85,7 +86,8 @@ static bool is_needed(const struct group *g, const char *path) {
 
 static int add_member(struct dl_phdr_info *info, size_t size, void *group) {
   struct group *g = group;
-  const struct object o = {info->dlpi_addr, info->dlpi_phdr, info->dlpi_phnum};
+  const struct object o = {info->dlpi_addr, info->dlpi_phdr, info->dlpi_phnum,
+                           info->dlpi_tls_modid};
   (void)size;
   if (g->n == 0 ? contains(&o, g->address) : is_needed(g, info->dlpi_name))
     g->at[g->n++] = o;
@@ -110,6 +112,23 @@ void object_variables(const void *symbol, object_region *report, void *context) 
       else if (s->p_type == PT_GNU_RELRO)
         report(context, begin, s->p_memsz, 0);
     }
+}
+
+void object_thread_blocks(const void *symbol, object_module *report, void *context) {
+  const struct group g = group_at(symbol);
+  for (const struct object *o = g.at; o < g.at + g.n; o++) {
+    const elf_segment *s = segment_of(o, PT_TLS);
+    if (s != NULL)
+      report(context, o->module, s->p_memsz);
+  }
+}
+
+/* The function of the ELF ABI takes a module and an offset. Unlike dl_iterate_phdr(), it finds
+ * a block that the thread has not used yet, or has reached directly. */
+extern void *find_thread_variable(const size_t *index) __asm__("__tls_get_addr");
+
+const uint8_t *object_thread_block(size_t module) {
+  return find_thread_variable((const size_t[]){module, 0});
 }
 
 /* ---- references ---- */

@@ -28,6 +28,19 @@ size_t object_variable_at(struct object_file model, const void *address, uintptr
   return 0;
 }
 
+void object_thread_blocks(const void *symbol, object_module *report, void *context) {
+  (void)symbol, (void)report, (void)context;
+}
+
+const uint8_t *object_thread_block(size_t module) {
+  (void)module;
+  return NULL;
+}
+
+int64_t object_heap_blocks(void) {
+  return 0;
+}
+
 bool object_imports(void *handle, object_name *report, void *context,
                     struct object_traits *traits) {
   (void)handle, (void)report, (void)context, (void)traits;

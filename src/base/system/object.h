@@ -48,6 +48,15 @@ size_t object_variable_at(struct object_file model, const void *address, uintptr
 typedef void object_region(void *context, const void *at, size_t bytes, int add);
 void object_variables(const void *symbol, object_region *, void *context);
 
+/* Reports those of the same objects that have thread-local variables, and the size of these.
+ * object_thread_block() is where the calling thread has them. */
+typedef void object_module(void *context, size_t module, size_t bytes);
+void object_thread_blocks(const void *symbol, object_module *, void *context);
+const uint8_t *object_thread_block(size_t module);
+
+/* The heap blocks that user code has allocated on this thread, less those that it has freed. */
+int64_t object_heap_blocks(void);
+
 struct object_traits {
   bool has_libraries;                       /* libraries that it needs were loaded with it */
   bool has_constructors, has_thread_locals; /* in the object or in those libraries */

@@ -13,7 +13,6 @@
 #include "base/guard.h"
 #include "base/sink.h"
 #include "search/frontier/frontier.h"
-#include "ts/check/dependence.h"
 #include "ts/describe/profile.h"
 #include "ts/memory.h"
 #include "ts/product/invariant.h"
@@ -76,9 +75,6 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->outcome.order = order->given ? order->text : a->search.order.kind->name;
   a->outcome.is_partial = !plan_covers(claim, &a->search);
   set_options(a);
-  struct ts_memory *memory = ts_watched_memory(l->ts);
-  if (memory != NULL && memory->external == NULL && !a->plan->o->is_for_spin)
-    memory->request(memory, TS_MEMORY_RECORD);
   a->search.hiding = a->search.keep_going ? judge_hiding_faults(l, a->outcome.shape) : NULL;
   a->numbered.plan = a->plan;
   a->numbered.loaded = l;
@@ -391,38 +387,6 @@ static bool unreduce(struct attempt *a) {
   return is_stopped || a->is_spurious;
 }
 
-/* Why C memory outside the state leaves a complete search without a proof, or NULL. */
-static const char *test_dependence(const struct attempt *a) {
-  const struct loaded *l = a->variant->loaded;
-  const bool covers = !a->outcome.is_partial && !a->is_restricted;
-  const struct dependence_task task = {
-      .ts = l->ts,
-      .is_error_free = covers && !a->search.ignores_assertions,
-      .is_deadlock_free = covers && a->system.product == NULL && a->search.deadlock_is_error,
-      .mutes = !a->plan->mode.shares_streams};
-  const enum dependence found = dependence_test(&task, l->budget);
-  if (found == DEPENDENCE_UNSEEN || found == DEPENDENCE_NO_MEMORY)
-    return found == DEPENDENCE_UNSEEN ? NULL : LOADED_NO_MEMORY;
-  const struct ts_memory *memory = ts_watched_memory(l->ts);
-  const char *which = memory->variables;
-  if (which == NULL && memory->position.file != NULL)
-    which = arena_printf(l->arena, "changed at %s:%u", memory->position.file,
-                         memory->position.line);
-  which = which != NULL ? which : "a static variable";
-  if (found == DEPENDENCE_UNTESTED)
-    return arena_printf(
-        l->arena,
-        "no error was found, but steps change C memory outside the state (%s), "
-        "and external state (%s) prevents a test of whether they depend on it: add it "
-        "to the state with c_track, and mark it \"UnMatched\" if it only keeps statistics",
-        which, memory->external->name);
-  return arena_printf(
-      l->arena,
-      "no error was found, but steps depend on C memory outside the state (%s): "
-      "add it to the state%s",
-      which, l->model != NULL ? " with c_track" : "");
-}
-
 /* outcome->reason says why the result does not prove what it seems to, and is NULL if it does.
  */
 bool attempt_judge(struct attempt *a) {
@@ -455,8 +419,7 @@ bool attempt_judge(struct attempt *a) {
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL && !is_for_goal(a))
     outcome->reason = plan_omission(plan);
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL && !plan->o->is_for_spin)
-    outcome->reason = test_dependence(a);
-  outcome->is_c_untested = outcome->external != NULL && !ts_external(l->ts)->allows_trials;
+    outcome->reason = judge_c_memory(l);
   observers_report(&a->observers, a->task, l, outcome);
   if (outcome->reason == NULL && a->result.error.kind >= SEARCH_UNBOUNDED)
     outcome->reason = flaws_replay(l, &a->result);

@@ -9,6 +9,7 @@
 #include "ir/model/atomic.h"
 #include "report/trail/cycle.h"
 #include "search/cycles/fairness.h"
+#include "ts/memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -241,4 +242,23 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
       .stored = r->stats.stored,
       .events = r->stats.events,
       .seconds = r->stats.seconds};
+}
+
+const char *judge_c_memory(const struct loaded *l) {
+  const struct ts_memory *memory = ts_watched_memory(l->ts);
+  if (ts_external(l->ts) != NULL && ts_external(l->ts)->hides_heap)
+    return "no error was found, but a constructor or an initial value may have allocated C "
+           "memory "
+           "outside the state, whose changes Cairn cannot see: use static variables instead";
+  if (!ts_watched_has_changed(l->ts))
+    return NULL;
+  const char *which = memory->variables;
+  if (which == NULL && memory->position.file != NULL)
+    which = arena_printf(l->arena, "at %s:%u", memory->position.file, memory->position.line);
+  return arena_printf(
+      l->arena, "no error was found, but steps change C memory outside the state (%s): %s",
+      which != NULL ? which : "a static variable",
+      l->model != NULL
+          ? "add it to the state with c_track, as \"UnMatched\" if no step depends on it"
+          : "move it into the state, or into a local variable");
 }

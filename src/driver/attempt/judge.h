@@ -35,5 +35,7 @@ struct outcome_claim judge_unsearched(const struct loaded *, const struct plan_t
 /* A message if the search ended, without an error, at a step that exceeds a limit of Cairn;
  * else NULL. */
 const char *judge_limit(const struct loaded *, const struct outcome *);
+/* Why C memory outside the state leaves a complete search without a proof, or NULL. */
+const char *judge_c_memory(const struct loaded *);
 
 #endif

@@ -3,9 +3,8 @@
 
 #include "ts/memory.h"
 
-static const char reason[] =
-    "the states may depend on untracked memory or pointers of embedded C, "
-    "which a checkpoint cannot hold";
+static const char reason[] = "the states may depend on untracked memory or pointers of C code, "
+                             "which a checkpoint cannot hold";
 
 void c_memory_watch(const struct ts *ts) {
   if (ts->memory != NULL)
@@ -13,8 +12,9 @@ void c_memory_watch(const struct ts *ts) {
 }
 
 enum c_memory c_memory_update(enum c_memory so_far, const struct ts *ts, FILE *messages) {
-  if (so_far == C_MEMORY_LOST || ts->memory == NULL ||
-      !(ts_memory_has_changed(ts) || ts->memory->has_addresses || ts_external(ts) != NULL))
+  const struct ts_memory *memory = ts_watched_memory(ts);
+  if (so_far == C_MEMORY_LOST || memory == NULL ||
+      !(memory->has_changed || memory->has_addresses || ts_external(ts) != NULL))
     return so_far;
   fprintf(messages, "warning: %s; --resume will start the search again\n", reason);
   return C_MEMORY_LOST;

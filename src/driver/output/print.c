@@ -128,7 +128,7 @@ static void add_endless(const struct loaded *l, const struct outcome *outcome,
 }
 
 /* Warns if embedded C changed memory that is not part of the state, in any compiled variant of
- * the model. */
+ * the model. Only pan needs this, whose verdict ignores such memory. */
 static void add_untracked(const struct variants *variants, struct diag *diag) {
   const struct variant *changed = &variants->first;
   while (changed != NULL && !ts_memory_has_changed(changed->loaded->ts))
@@ -158,7 +158,8 @@ void print_warnings(const struct variants *variants, const struct loaded *search
   if (setjmp(out_of_memory) == 0) {
     arena_guard(l->arena, &out_of_memory);
     struct diag *diag = diag_open(l->arena);
-    add_untracked(variants, diag); /* first, since the next repeats the initial values */
+    if (l->o->is_for_spin)
+      add_untracked(variants, diag); /* first, since the next repeats the initial values */
     add_truncations(l, searched->ts, outcome, diag);
     add_endless(l, outcome, diag);
     if (l->model != NULL && (l->model->revised & l->model->legacy.unrevised))

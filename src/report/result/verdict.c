@@ -570,8 +570,6 @@ void outcome_print_caveats(const struct outcome *run, FILE *out) {
       fputs("; assuming that the state determines what its C code does", out);
     if (run->has_unmatched)
       fputs(", whatever its \"UnMatched\" memory holds", out);
-    if (run->is_c_untested)
-      fputs(" (not tested)", out);
   }
   print_memory_model(run, out);
 }

@@ -357,8 +357,6 @@ static void housekeeping(struct team *t) {
     worker_check_limits(w);
     await_memory(t);
     choose_halves_if_due(t);
-    if (t->transport.ranks != NULL && !ts_memory_is_large(t->whole.ts))
-      ts_memory_request(t->whole.ts, TS_MEMORY_COMPARE);
   }
   if (is_time || w->clock.work >= w->clock.due)
     worker_pause(w);
