@@ -116,3 +116,30 @@ const char *clean_lookalike(const char *text, size_t length) {
         return known[i].sentence;
   return NULL;
 }
+
+size_t clean_control(const char *text) {
+  const unsigned char *c = (const unsigned char *)text;
+  if (c[0] == 0xC2 && c[1] >= 0x80 && c[1] < 0xA0)
+    return 2;
+  return (c[0] > 0 && c[0] < ' ') || c[0] == 0x7F ? 1 : 0;
+}
+
+void clean_print(FILE *out, const char *text, size_t n, const char *kept) {
+  for (size_t i = 0; i < n;) {
+    const size_t masked = strchr(kept, text[i]) != NULL ? 0 : clean_control(text + i);
+    fputc(masked > 0 ? '?' : text[i], out);
+    i += masked > 0 ? masked : 1;
+  }
+}
+
+struct clean_name clean_name(const char *text) {
+  struct clean_name name;
+  size_t n = 0;
+  while (*text != '\0' && n + 1 < sizeof name.at) {
+    const size_t masked = clean_control(text);
+    name.at[n++] = (char)(masked > 0 ? '?' : *text);
+    text += masked > 0 ? masked : 1;
+  }
+  name.at[n] = '\0';
+  return name;
+}

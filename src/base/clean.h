@@ -1,8 +1,12 @@
-/* clean.h - normalises the encoding and line ends of a text, however an editor saved it. */
+/* clean.h - normalises the encoding and line ends of a text, however an editor saved it,
+ * and masks what a terminal would take for a command. */
 #ifndef CAIRN_BASE_CLEAN_H
 #define CAIRN_BASE_CLEAN_H
 
 #include "base/arena.h"
+
+#include <limits.h>
+#include <stdio.h>
 
 struct clean_text {
   char *at; /* has capacity for `length` + 2 bytes */
@@ -24,5 +28,17 @@ const char *clean_misencoded(struct arena *, const char *encoding);
 /* If the bytes hold a character that is invisible or looks like an ASCII one, returns a
  * sentence that names the first and says what to write instead. Otherwise NULL. */
 const char *clean_lookalike(const char *text, size_t length);
+
+/* The length of the control character that begins here, or 0. U+0080 to U+009F have two bytes.
+ */
+size_t clean_control(const char *text);
+/* Prints the text up to its byte n, with a '?' for each control character but those in `kept`.
+ */
+void clean_print(FILE *, const char *text, size_t n, const char *kept);
+/* A file's name or a message, with a '?' for each control character. */
+struct clean_name {
+  char at[PATH_MAX];
+};
+struct clean_name clean_name(const char *);
 
 #endif

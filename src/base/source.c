@@ -37,6 +37,7 @@ struct source *source_make(struct arena *arena, const char *name, const char *te
                            uint32_t length) {
   struct source *source = ARENA_NEW(arena, struct source);
   source->name = arena_text(arena, name, strlen(name));
+  source->shown = arena_printf(arena, "%s", clean_name(name).at);
   source->text = text;
   source->length = length;
   source->n_lines = count_lines(text, length);
@@ -162,7 +163,7 @@ struct source *source_read_as(struct arena *arena, const char *path, bool exact,
 
 const struct source *source_of_name(struct arena *arena, const char *name) {
   const struct source *source = *arena_sources(arena);
-  while (source != NULL && strcmp(source->name, name) != 0)
+  while (source != NULL && strcmp(source->name, name) != 0 && strcmp(source->shown, name) != 0)
     source = source->earlier;
   return source;
 }
@@ -273,9 +274,10 @@ const char *source_squeeze(struct arena *arena, struct span span, uint32_t width
       strcpy(out + whole_characters(out, n), "…");
       return out;
     }
-    out[n++] = (unsigned char)c < ' ' || c == 0x7F ? '?' : c;
+    const size_t masked = next > at ? 0 : clean_control(at);
+    out[n++] = masked > 0 || c == '\0' ? '?' : c;
     quoted ^= c == '"';
-    at = next > at ? next : at + 1;
+    at = next > at ? next : at + MAX_OF(masked, 1);
   }
   out[n] = '\0';
   return out;

@@ -10,6 +10,7 @@
 #include "bench/formula.h"
 #include "bench/plan.h"
 
+#include "base/clean.h"
 #include "base/exit_status.h"
 #include "base/system/system.h"
 #include "driver/methods/methods.h"
@@ -541,10 +542,10 @@ static enum bench_status begin(struct worker *w) {
   const char *path = w->job->results;
   switch (results_append(path, w->job->fresh, &w->file)) {
   case RESULTS_IN_USE:
-    fprintf(stderr, "error: another suite is writing to %s\n", path);
+    fprintf(stderr, "error: another suite is writing to %s\n", clean_name(path).at);
     return BENCH_STOPPED;
   case RESULTS_FAILED:
-    fprintf(stderr, "error: %s cannot be written: %s\n", path, strerror(errno));
+    fprintf(stderr, "error: %s cannot be written: %s\n", clean_name(path).at, strerror(errno));
     return BENCH_STOPPED;
   case RESULTS_OK:
     break;

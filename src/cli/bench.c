@@ -4,6 +4,7 @@
 #include "driver/output/target.h"
 #include "options/errors.h"
 
+#include "base/clean.h"
 #include "base/exit_status.h"
 #include "base/source.h"
 #include "bench/model_suite.h"
@@ -128,7 +129,7 @@ static int check_targets(const struct bench *b) {
   const struct option_value *v = b->o->value;
   const struct target target[] = {
       {OPTION_RESULTS, b->results, NULL, false},
-      {OPTION_OUTPUT, v[OPTION_OUTPUT].text, NULL, false},
+      {OPTION_OUTPUT, v[OPTION_OUTPUT].text, &outfile_tables, v[OPTION_FORCE].given},
       {OPTION_CHART, v[OPTION_CHART].text, &outfile_chart, v[OPTION_FORCE].given}};
   const struct target_suite inputs = inputs_of(b);
   for (uint32_t i = 0; i < COUNT_OF(target); i++) {
@@ -152,14 +153,14 @@ static int check_targets(const struct bench *b) {
 static int list_rows(const struct bench *b) {
   for (uint32_t i = 0; i < b->plan->rows.n; i++) {
     const struct plan_row *row = &b->plan->rows.at[i];
-    printf("%s\t", row->key);
+    printf("%s\t", clean_name(row->key).at);
     if (row->command != NULL)
       fputs(row->command, stdout);
     else
       printf("cairn check");
     for (char **word = row->argv; word != NULL && *word != NULL; word++)
-      printf(" %s", *word);
-    printf(row->command != NULL ? "\n" : " %s\n", row->model);
+      printf(" %s", clean_name(*word).at);
+    printf(row->command != NULL ? "\n" : " %s\n", clean_name(row->model).at);
   }
   return EXIT_OK;
 }
@@ -169,7 +170,11 @@ static int write_tables(const struct bench *b, const struct show *show) {
   struct outfile out;
   if (!outfile_open(&out, path))
     return fail_with(EXIT_INCONCLUSIVE, "%s cannot be written: %s", path, strerror(errno));
-  show_tables(show, (enum table_format)b->o->value[OPTION_TABLE].number, out.file);
+  const enum table_format format = (enum table_format)b->o->value[OPTION_TABLE].number;
+  show_tables(show, format, out.file);
+  outfile_append_mark(&out, format == TABLE_TEXT       ? OUTFILE_MARK ".\n"
+                            : format == TABLE_MARKDOWN ? OUTFILE_MARK_XML
+                                                       : OUTFILE_MARK_BLANK);
   return outfile_commit(&out)
              ? 0
              : fail_with(EXIT_INCONCLUSIVE, "%s cannot be written: %s", path, strerror(errno));
@@ -191,6 +196,7 @@ static int write_chart(const struct bench *b, const struct show *show) {
             ? "no chart was drawn: gnuplot is not installed (the tables are complete)"
             : "no chart was drawn: gnuplot failed (the tables are complete)");
   }
+  outfile_append_mark(&out, outfile_chart.suffix[0]);
   return outfile_commit(&out)
              ? 0
              : fail_with(EXIT_INCONCLUSIVE, "%s cannot be written: %s", path, strerror(errno));
@@ -201,8 +207,8 @@ static int show_all(const struct bench *b) {
   if (results == NULL)
     return fail_with(EXIT_INCONCLUSIVE, "%s cannot be read: %s", b->results, strerror(errno));
   if (results->damaged > 0)
-    fprintf(stderr, "warning: %s: %u damaged line%s left out\n", b->results, results->damaged,
-            results->damaged == 1 ? "" : "s");
+    fprintf(stderr, "warning: %s: %u damaged line%s left out\n", clean_name(b->results).at,
+            results->damaged, results->damaged == 1 ? "" : "s");
   struct show *show = show_open(b->arena, b->plan, results, b->repeat, b->baseline);
   int tables = write_tables(b, show), chart = write_chart(b, show);
   uint32_t failed = show_failed_expectations(show), incomplete = show_count_incomplete(show);

@@ -362,6 +362,8 @@ static bool write_file(struct explore *e) {
     outfile_abandon(&out);
     return false;
   }
+  if (e->o->value[OPTION_FORMAT].number == OPTIONS_AUT)
+    outfile_append_mark(&out, OUTFILE_MARK_BLANK);
   /* main() flushes standard output and checks it for errors. */
   if (out.file != stdout && !outfile_commit(&out))
     return loaded_fail(&e->loaded, EXIT_INCONCLUSIVE, "%s: %s", path, strerror(errno));

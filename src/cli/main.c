@@ -118,18 +118,15 @@ static bool rewrite_help(int argc, char **argv) {
   return true;
 }
 
-/* A model without a known extension may be a shared object. `cairn spin` decides for itself. */
+/* `cairn spin` decides for itself. */
 static bool may_run_c(const struct options *o) {
   if (o->command == COMMAND_SPIN || o->command == COMMAND_AUTOMATON ||
       o->command == COMMAND_BENCH)
     return false;
   const bool has_several = o->command == COMMAND_CHECK || o->command == COMMAND_TEST;
   for (uint32_t i = 0; i < o->n_operands && (i == 0 || has_several); i++) {
-    const char *path = options_operand(o, i);
-    const struct language *language = language_of_file(path);
-    struct stat info;
-    if (language != NULL ? (language->traits & LANGUAGE_IS_PROGRAM) != 0
-                         : stat(path, &info) != 0 || !S_ISDIR(info.st_mode))
+    const struct language *language = language_of_file(options_operand(o, i));
+    if (language != NULL && (language->traits & LANGUAGE_IS_PROGRAM))
       return true;
   }
   return o->value[OPTION_ALLOW_C].given;

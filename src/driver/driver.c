@@ -172,6 +172,7 @@ static bool load(struct driver *d) {
   const char *why = plan_choose(&d->plan);
   if (!d->plan.o->value[OPTION_ORDER].given)
     d->outcome->order = plan_methods(&d->plan, &d->plan.task[0], 0).order.kind->name;
+  d->rerun.is_name_default = d->plan.mode.is_trail_name_default;
   rerun_prepare(&d->rerun, l, &d->checkpoint);
   if (d->plan.ranks != NULL)
     d->identity = cluster_identify(l, d->checkpoint.headers.value, d->checkpoint.identity);

@@ -1,13 +1,15 @@
 /* errors.c - prints errors when no model is loaded. See errors.h. */
 #include "options/errors.h"
 
+#include "base/clean.h"
+
 #include <stdarg.h>
+#include <string.h>
 
 enum { MAX_MESSAGE = 599 }; /* bytes; fail_with() cuts a longer message */
 
 void fail_print_clean(FILE *out, const char *text) {
-  for (const char *c = text; *c != '\0'; c++)
-    fputc((unsigned char)*c < 32 || *c == 127 ? '?' : *c, out);
+  clean_print(out, text, strlen(text), "");
 }
 
 int fail_with(int status, const char *format, ...) {

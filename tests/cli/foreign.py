@@ -326,5 +326,20 @@ def check_many_initial_states(t):
     assert t.check("m.c", "--compiler", "tcc")["states"]["stored"] == 12
 
 
+def check_machine_code_needs_its_suffix_or_permission(t):
+    t.need("cc")
+    announce = '#include <stdio.h>\n__attribute__((constructor)) static void loaded(void) { fputs("RAN", stderr); }'
+    subprocess.run(["cc", "-shared", "-fPIC", "-I", f"{t.source}/include", "-o", "m.so",
+                    t.file("source.c", model(before=announce))], cwd=t.folder, check=True)
+    assert "RAN" in t.run("check", "m.so").stderr
+    for name in "m.txt", "m", "m.c", "m.so.txt":
+        t.file(name, (t.folder / "m.so").read_bytes())
+        for command in "check", "info", "sim", "graph":
+            assert "RAN" not in t.error(command, name, says="--allow-c").stderr
+        assert t.run("check", name, "--allow-c").stderr.count("RAN") == 1
+    with open(t.folder / "m.so") as piped:
+        assert "RAN" not in t.run("check", "-", stdin=piped, status=2).stderr
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

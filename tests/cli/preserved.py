@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
-"""Writing a file preserves links, permissions and its neighbours; writing a table preserves text."""
+"""Output preserves the files of others, links and permissions, the text of a table, and the screen."""
 
+import re
+import subprocess
 import sys
 
-from harness import DIVIDES, ENDLESS, ROUND, main
+from harness import DIVIDES, ENDLESS, ROUND, large, main
 
 WRITERS = [
     "check m.dve --json {}", "check m.dve wrong.dve --json {}", "check wrong.dve --trail {}", "info m.dve --json {}",
@@ -58,6 +60,84 @@ def check_cells_stay_text(t):
     for _, in_tsv, in_markdown in cells:
         assert f"\n{in_tsv}\tr\t" in tsv, (in_tsv, tsv)
         assert f"\n| {in_markdown} | r |" in markdown, (in_markdown, markdown)
+
+
+FOREIGN = {
+    "sim m.dve --html": "<!DOCTYPE html>\n<p>Written by hand</p>\n",
+    "sim m.dve --svg": '<svg xmlns="http://www.w3.org/2000/svg"></svg>\n',
+    "trail wrong.dve wrong.trail --svg": '<?xml version="1.0"?>\n<pnml/>\n',
+    "graph m.dve -o": 'digraph "m" {}\n',
+    "graph m.dve --format aut -o": 'des (0, 1, 1)\n(0, "a", 0)\n\n',
+    **{f"bench m.dve --repeat 1 --table {form} -o": "# Notes\n" for form in ("text", "md", "tsv", "json")}}
+
+
+def expect_only_own_replaced(t, words, text):
+    t.file("out", text)
+    t.error(*words, "out", says="--force")
+    assert (t.folder / "out").read_text() == text, words
+    t.run(*words, "out", "--force")
+    assert (t.folder / "out").read_text() != text, words
+    t.run(*words, "out")
+
+
+def check_only_own_files_are_replaced(t):
+    t.file("m.dve", ROUND)
+    t.run("check", t.file("wrong.dve", DIVIDES), status=1)
+    for command, text in FOREIGN.items():
+        expect_only_own_replaced(t, command.split(), text)
+
+
+@large
+def check_only_an_own_plot_is_replaced(t):
+    t.need("gnuplot")
+    words = ["bench", t.file("m.dve", ROUND), "--repeat", "1", "--chart"]
+    expect_only_own_replaced(t, words, '<?xml version="1.0"?>\n<svg/>\n')
+
+
+PUMP = """byte level;
+active proctype pump() { do :: level < N -> level++ :: level == 8 -> assert(false) od }
+ltl three { [] (level < 3) }
+ltl seven { [] (level < 7) }
+"""
+
+
+def check_each_counterexample_keeps_its_file(t):
+    """A check that is repeated replaces only its own."""
+    t.file("m.pml", PUMP)
+    checks = ["--claim three", "--claim seven", "--ltl [](level<2)", "--ltl [](level<4)", "--claim none",
+              "--claim none --no-deadlock", "--claim none --invariant level<2", "--claim none --invariant level<4"]
+    checks = [["-D", "N=8" if "no-deadlock" in words else "N=7", *words.split()] for words in checks]
+    for _ in range(2):
+        names = [t.check("m.pml", *words, status=1)["trail"] for words in checks]
+        assert names == ["m.trail", *(f"m-{n}.trail" for n in range(2, 9))], names
+    assert "ltl three" in t.run("trail", "m.pml", "m.trail").stdout
+
+
+def check_a_deadlock_and_an_assertion_keep_their_files(t):
+    t.file("m.pml", "active proctype P() { if :: skip; false :: skip; skip; skip; assert(false) fi }")
+    assert t.check("m.pml", status=1)["trail"] == "m.trail"
+    assert t.check("m.pml", "--no-deadlock", status=1)["trail"] == "m-2.trail"
+
+
+def check_numbered_trails_of_other_macros_stay(t):
+    t.file("m.pml", PUMP)
+    for size in "N=8", "N=9", "N=8":
+        t.run("check", "m.pml", "-D", size, "--claim", "none", "--all-trails", status=1)
+    assert "N=8" in (t.folder / "m.run-1.trail").read_text() and "N=9" in (t.folder / "m-2.run-1.trail").read_text()
+    assert not list(t.folder.glob("m-3*"))
+
+
+def check_reports_mask_control_characters(t):
+    t.file("i\x1b[H.h", 'proctype Q() { printf("\\033[2J\\ra%c\u009b\\tb\\n", 7); assert(false) }')
+    name = t.file("m\x1b[2J\n\u009b'.pml", '#include "i\x1b[H.h"\ninit { if :: run Q() :: false -> skip fi }')
+    for command in "check", "trail", "sim", "info", "check --keep-going", "check --json no/\x1b", "cover -o \x1b":
+        done = t.run(*command.split(), name, status=None)
+        assert not re.search("[\x00-\x08\x0b-\x1f\x7f-\x9f]|2J\n", done.stdout + done.stderr), done
+    said = t.run("check", name, status=1).stdout
+    assert "> ?[2J?a??\tb\n" in said and "i?[H.h:1" in said, said
+    again = said.split("this shows it again:\n")[1].splitlines()[0]
+    assert subprocess.run(["bash", "-c", again], cwd=t.folder, env=t.environment, capture_output=True).returncode == 0
+    assert "\x1b[2J" in t.run("sim", name, "-q", status=None).stdout  # the model's output alone is no report
 
 
 if __name__ == "__main__":

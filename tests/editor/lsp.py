@@ -646,5 +646,18 @@ def check_a_verdict_on_an_earlier_text_is_not_put_at_lines(t):
     e.end()
 
 
+def check_a_check_keeps_other_counterexamples(t):
+    text = "byte x;\ninit { x = N }\nltl a { [] (x == 0) }\nltl b { [] (x < 2) }\n"
+    t.run("check", t.file("m.pml", text), "-D", "N=5", "--claim", "a", status=1)
+    kept = (t.folder / "m.trail").read_text()
+    e = Editor(t, defines=["N=2"])
+    e.open("m.pml", text)
+    for claim, name in ("a", "m-2.trail"), ("b", "m-3.trail"), ("a", "m-2.trail"):
+        answer = e.ask("workspace/executeCommand", command="cairn.check", arguments=[e.uri("m.pml"), claim])
+        assert answer["trail"] == str(t.folder / name), answer
+    e.end()
+    assert (t.folder / "m.trail").read_text() == kept
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

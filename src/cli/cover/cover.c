@@ -5,6 +5,7 @@
 #include "cli/common/json_head.h"
 #include "cli/common/option_file.h"
 
+#include "base/clean.h"
 #include "base/exit_status.h"
 #include "report/format/number.h"
 #include "report/result/unreached.h"
@@ -42,8 +43,9 @@ static void print_summary(const struct cover *c) {
                                     "ends in ", "ends properly"};
   const uint32_t covered = count(c, COVER_COVERED);
   printf("%u run%s in %s: %s %s%s covered, %s%s proved unreachable, %s undecided%s%s\n",
-         c->found.n, number_plural(c->found.n), c->runs->o->value[OPTION_FOLDER].text,
-         number_grouped(covered).at, c->by_lines ? "line" : "statement", number_plural(covered),
+         c->found.n, number_plural(c->found.n),
+         clean_name(c->runs->o->value[OPTION_FOLDER].text).at, number_grouped(covered).at,
+         c->by_lines ? "line" : "statement", number_plural(covered),
          number_grouped(count(c, COVER_UNREACHABLE)).at, c->by_lines ? " printf" : "",
          number_grouped(count(c, COVER_OPEN)).at,
          c->runs->has_met_fault && count(c, COVER_UNREACHABLE) > 0

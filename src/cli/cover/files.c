@@ -17,7 +17,7 @@
 enum run_file { RUN_TRAIL, RUN_JSON, RUN_TEXT, RUN_FILES };
 
 /* Any text may be a model's output, so such a file is recognised by the two beside it. */
-static const struct outfile_kind output_file = {"the output of a run", {NULL}};
+static const struct outfile_kind output_file = {.description = "the output of a run"};
 static const struct outfile_kind *const kind[] = {&outfile_trail, &outfile_json, &output_file};
 
 static const char *path_of(const struct cover *c, uint32_t i, enum run_file file) {

@@ -331,8 +331,10 @@ static json_t *verify(const struct workspace *w, const struct document *d, const
   more[has_trail ? 1 : 0] = claim == NULL ? NULL : arena_printf(arena, "--claim=%s", claim);
   workspace_command(w, d, arena, more, &c);
   c.options.messages = stderr;
-  struct driver *driver = driver_run(&(struct driver_request){
-      .options = &c.options, .client = {.progress = send_progress, .context = reporter}});
+  struct driver *driver = driver_run(
+      &(struct driver_request){.mode.is_trail_name_default = has_trail,
+                               .options = &c.options,
+                               .client = {.progress = send_progress, .context = reporter}});
   json_t *report = driver == NULL ? NULL : findings_report(driver);
   driver_close(driver);
   return report;

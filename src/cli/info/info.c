@@ -9,6 +9,7 @@
 #include "cli/common/json_head.h"
 #include "cli/common/option_file.h"
 
+#include "base/clean.h"
 #include "base/exit_status.h"
 #include "driver/load/loader.h"
 #include "ir/backward/predecessors.h"
@@ -482,7 +483,7 @@ static void print_actions(const struct facts *f) {
 static void print_text(const struct facts *f) {
   const struct ir_model *model = f->model;
   const struct ts_shape *shape = f->shape;
-  printf("model       %s (%s), %s\n", model->name, model->language,
+  printf("model       %s (%s), %s\n", clean_name(model->name).at, model->language,
          !loaded_is_compiled(&f->loaded) ? f->loaded.language->summary
          : model->synchronous            ? "all processes move at once"
                                          : "one process moves at a time");

@@ -7,6 +7,7 @@
  */
 #include "cli/mutate/entry.h"
 
+#include "base/clean.h"
 #include "base/exit_status.h"
 #include "report/format/outfile.h"
 #include "report/format/style.h"
@@ -21,7 +22,7 @@
 enum field { RESULT, FILE_NAME, SCOPE, KIND, CONTEXT, TEXT, FIELDS };
 enum { CONTEXT_DIGITS = 8 };
 
-const struct outfile_kind baseline_kind = {"a baseline", {HEAD_WORDS}};
+const struct outfile_kind baseline_kind = {"a baseline", .prefix = {HEAD_WORDS}};
 
 static bool is_finding(enum mutant_result result) {
   return result == MUTANT_UNNOTICED || result == MUTANT_UNDECIDED;
@@ -240,5 +241,5 @@ void baseline_match(struct campaign *c) {
   if (stale > 0)
     fprintf(c->o->messages,
             "note: %s has %u finding%s that this run does not; --write-baseline renews it\n",
-            c->o->value[OPTION_KNOWN].text, stale, number_plural(stale));
+            clean_name(c->o->value[OPTION_KNOWN].text).at, stale, number_plural(stale));
 }

@@ -6,6 +6,7 @@
 #include "driver/output/target.h"
 #include "options/errors.h"
 
+#include "base/clean.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "report/format/style.h"
@@ -14,7 +15,7 @@
 #include <string.h>
 
 /* Any text may be a model, so only --force replaces a file. */
-static const struct outfile_kind mutant_file = {"a mutant", {NULL}};
+static const struct outfile_kind mutant_file = {.description = "a mutant"};
 
 /* False, after a message, if the option names a file that some check has read. */
 static bool spares_inputs(struct campaign *c, enum option option) {
@@ -65,7 +66,8 @@ static int write_baseline(struct campaign *c) {
         "--write-baseline %s was not written, since the run was cut short: give it more time",
         path);
   else if (write_file(c, OPTION_WRITE_BASELINE, &baseline_kind, baseline_write))
-    fprintf(c->o->messages, "note: %s now has %u finding%s\n", path, n, number_plural(n));
+    fprintf(c->o->messages, "note: %s now has %u finding%s\n", clean_name(path).at, n,
+            number_plural(n));
   return l->status;
 }
 

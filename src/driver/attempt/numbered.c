@@ -23,16 +23,27 @@
  * name derives from that of the ordinary trail, and tasks after the first add ".property-N". */
 static void name_file(const struct numbered *n, long number, char path[static PATH_MAX]) {
   const struct driver_mode *mode = &n->plan->mode;
-  char infix[32] = "";
+  char infix[48] = "";
   if (mode->trail_stem != NULL) {
     if (number > 0)
       snprintf(infix, sizeof infix, "%ld", number);
     snprintf(path, PATH_MAX, "%s%s.%s", mode->trail_stem, infix, mode->trail_suffix);
     return;
   }
+  const int length = n->n_taken > 0 ? snprintf(infix, sizeof infix, "-%u", n->n_taken + 1) : 0;
   if (n->task > 0)
-    snprintf(infix, sizeof infix, ".property-%u", n->task + 1);
+    snprintf(infix + length, sizeof infix - (size_t)length, ".property-%u", n->task + 1);
   rerun_numbered(n->rerun, infix, number, path, PATH_MAX);
+}
+
+/* Passes over the names of another check's trails. One check may have any kinds of errors. */
+static void choose_file(struct numbered *n, long number, char path[static PATH_MAX]) {
+  const struct trailfile trail = outputs_trail(n->plan, n->loaded, n->rerun, n->outcome);
+  name_file(n, number, path);
+  while (n->plan->mode.trail_stem == NULL && rerun_is_taken(n->rerun, path, &trail)) {
+    n->n_taken++;
+    name_file(n, number, path);
+  }
 }
 
 /* Errors of a claim that differ only in the step after the violation have the same trail. */
@@ -116,7 +127,7 @@ void numbered_write(void *context, long number, const struct search_error *error
     return;
   }
   number -= n_repeated;
-  name_file(n, number, path);
+  choose_file(n, number, path);
   if (!save(n, path, error, why)) {
     if (n->lost++ > 0)
       return;

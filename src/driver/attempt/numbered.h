@@ -24,6 +24,7 @@ struct numbered {
   /* Set by numbered_attach() and later calls. */
   enum search_fairness fairness;
   uint64_t written, lost;
+  uint32_t n_taken;         /* the sets of names that hold the trails of other checks */
   struct fingerprints seen; /* the trails to a claim's error; the caller clears it */
   long n_repeated;          /* the trails that were left out as `seen`, without a number */
   long min, max;            /* range of the numbers written */

@@ -4,6 +4,7 @@
 
 #include "driver/plan/scale.h"
 
+#include "base/clean.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "base/switches.h"
@@ -145,7 +146,7 @@ static void note_sorted(void *context, const struct search_options *search, uint
           "note: memory is full after %s states; the search goes on with the store sorted",
           number_grouped(states).at);
   if (has_files)
-    fprintf(o->messages, ", and files in %s", disk.folder);
+    fprintf(o->messages, ", and files in %s", clean_name(disk.folder).at);
   fputc('\n', o->messages);
   fflush(o->messages);
 }

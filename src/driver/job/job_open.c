@@ -4,6 +4,7 @@
 #include "driver/plan/external.h"
 #include "driver/plan/threads.h"
 
+#include "base/clean.h"
 #include "base/exit_status.h"
 
 #include <assert.h>
@@ -40,7 +41,7 @@ void job_close(struct job *job) {
 bool job_refuse(struct job *job, const char *why) {
   assert(why != NULL);
   progress_end(&job->reporter.line);
-  fprintf(job->plan->o->messages, "error: %s\n", why);
+  fprintf(job->plan->o->messages, "error: %s\n", clean_name(why).at);
   job->stop.is_refused = true;
   job->blank.reason = why;
   job->blank.verdict = OUTCOME_REJECTED;

@@ -1,6 +1,7 @@
 /* reporter.c - see reporter.h. */
 #include "driver/job/reporter.h"
 
+#include "base/clean.h"
 #include "base/clock.h"
 #include "base/system/system.h"
 #include "search/symbolic/symbolic.h"
@@ -69,7 +70,7 @@ static void print_violation(const struct outcome *outcome, uint32_t left, FILE *
   outcome_print_verdict(outcome, out, false);
   fputs("note: ", out);
   if (outcome->trail_file != NULL)
-    fprintf(out, "written to %s; ", outcome->trail_file);
+    fprintf(out, "written to %s; ", clean_name(outcome->trail_file).at);
   fprintf(out, "the search goes on for %u more %s\n", left,
           left == 1 ? "property" : "properties");
   fflush(out);

@@ -4,6 +4,7 @@
 #include "driver/output/target.h"
 
 #include "base/bits.h"
+#include "base/clean.h"
 #include "base/source.h"
 #include "report/format/outfile.h"
 #include "report/result/junit.h"
@@ -33,13 +34,13 @@ static bool probe(const struct report *report, const struct options *o,
                                 o->value[OPTION_FORCE].given};
   char why[TARGET_MESSAGE_SIZE];
   if (target_refused(&target, NULL, why)) {
-    fprintf(o->messages, "error: %s\n", why);
+    fprintf(o->messages, "error: %s\n", clean_name(why).at);
     return false;
   }
   if (!outfile_open(&probe, path)) {
     outcome->reason = report->unwritable;
-    fprintf(o->messages, "error: --%s %s: %s\n", options_entry(report->option)->name, path,
-            strerror(errno));
+    fprintf(o->messages, "error: --%s %s: %s\n", options_entry(report->option)->name,
+            clean_name(path).at, strerror(errno));
     return false;
   }
   outfile_abandon(&probe);
@@ -82,7 +83,8 @@ static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
                rerun->trail_path, i == 0 ? "JSON" : "JUnit report");
   }
   if (refused)
-    fprintf(o->messages, "warning: the counterexample is not written: %s\n", why);
+    fprintf(o->messages, "warning: the counterexample is not written: %s\n",
+            clean_name(why).at);
   return !refused;
 }
 
@@ -145,13 +147,13 @@ bool outputs_save_trail(const char *path, const struct trailfile *trail, const s
 
 const char *outputs_offer_trail(const struct loaded *l, const struct trailfile *trail,
                                 const struct ts *ts, struct rerun *rerun) {
-  rerun_choose(rerun, trail);
-  if (!may_write_trail(l, rerun))
+  const bool has_name = rerun_choose(rerun, trail);
+  if (has_name && !may_write_trail(l, rerun))
     return NULL;
-  const bool fine = outputs_save_trail(rerun->trail_path, trail, ts, l->budget);
+  const bool fine = has_name && outputs_save_trail(rerun->trail_path, trail, ts, l->budget);
   if (!fine)
     fprintf(l->o->messages, "warning: the counterexample cannot be written to %s: %s\n",
-            rerun->trail_path, strerror(errno));
+            clean_name(rerun->trail_path).at, strerror(errno));
   return fine && is_regular_file(rerun->trail_path) ? rerun->trail_path : NULL;
 }
 
@@ -187,7 +189,7 @@ static bool write_report(const struct report *report, const struct loaded *l,
   if (target_refused(&target, l->arena, why)) {
     /* not reported yet */
     if (outcome->reason == NULL || strstr(outcome->reason, option) == NULL)
-      fprintf(o->messages, "error: %s\n", why);
+      fprintf(o->messages, "error: %s\n", clean_name(why).at);
     return false;
   }
   bool fine = outfile_open(&out, path);
@@ -197,7 +199,7 @@ static bool write_report(const struct report *report, const struct loaded *l,
     fine = out.file == stdout || outfile_commit(&out);
   }
   if (!fine)
-    fprintf(o->messages, "error: %s %s: %s\n", option, path, strerror(errno));
+    fprintf(o->messages, "error: %s %s: %s\n", option, clean_name(path).at, strerror(errno));
   return fine;
 }
 

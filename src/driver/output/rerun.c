@@ -2,24 +2,25 @@
  * rerun.h.
  *
  * Without --trail, the file is named after the model. If that file holds a trail of another
- * model, or of this one with other options, a number is added to the name, so that no trail is
- * lost silently.
+ * model, or of this one with other options or for another property, a number is added to the
+ * name, so that no trail is lost.
  */
 #include "driver/output/rerun.h"
 #include "driver/load/buffers.h"
 #include "options/shell_quote.h"
 
 #include "base/ascii.h"
+#include "base/clean.h"
 #include "base/staged.h"
 #include "base/system/system.h"
 
+#include <errno.h>
 #include <limits.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define MAX_TRIES 1000u /* file names to try */
-#define MAX_NAME  64u   /* bytes of a property's name in a file name */
+#define MAX_NAME 64u /* bytes of a property's name in a file name */
 
 /* The length of a path without the extension of its file. */
 static int stem_length(const char *path) {
@@ -34,11 +35,20 @@ const char *rerun_default_name(const struct loaded *l, const char *suffix) {
   return arena_printf(l->arena, "%.*s%s.trail", stem_length(base), base, suffix);
 }
 
-/* The default file name. Numbers from 2 on are appended: "bakery.3-2.trail". */
+/* The file name. Numbers from 2 on are appended: "bakery.3-2.trail". */
 static const char *name_of(const struct rerun *r, uint32_t number) {
-  return rerun_default_name(
-      r->loaded,
-      number < 2 ? r->suffix : arena_printf(r->loaded->arena, "%s-%u", r->suffix, number));
+  const struct option_value *given = &r->loaded->o->value[OPTION_TRAIL];
+  struct arena *arena = r->loaded->arena;
+  const char *suffix = number < 2 ? r->suffix : arena_printf(arena, "%s-%u", r->suffix, number);
+  if (!given->given)
+    return rerun_default_name(r->loaded, suffix);
+  const int stem = stem_length(given->text);
+  return arena_printf(arena, "%.*s%s%s", stem, given->text, suffix, given->text + stem);
+}
+
+bool rerun_is_taken(const struct rerun *r, const char *path, const struct trailfile *trail) {
+  return (!r->loaded->o->value[OPTION_TRAIL].given || r->is_name_default) &&
+         trailfile_is_other(path, trail);
 }
 
 void rerun_numbered(const struct rerun *r, const char *infix, long number, char *path,
@@ -124,7 +134,7 @@ void rerun_print_resume(const struct rerun *r, const struct checkpoint *p,
     fprintf(r->loaded->o->messages,
             "note: %s holds the search as it was shortly before memory ran out; resume it with "
             "more memory%s\n",
-            p->write, p->is_divided ? " or more hosts" : "");
+            clean_name(p->write).at, p->is_divided ? " or more hosts" : "");
   if (!stopped || p->typed == NULL)
     return;
   if (command == NULL)
@@ -145,8 +155,7 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
   if (p->resume != NULL)
     r->from_resume = resume_command(r, p, p->resume);
   r->check_command = check_command(r, p);
-  r->trail_path =
-      r->loaded->o->value[OPTION_TRAIL].given ? o->value[OPTION_TRAIL].text : name_of(r, 1);
+  r->trail_path = name_of(r, 1);
   const char **option = ARENA_ARRAY(r->loaded->arena, o->n_given + 2, const char *);
   r->n_trail_options = 0;
   for (uint32_t i = 0; i < o->n_given; i++) {
@@ -172,11 +181,8 @@ bool rerun_suffix(struct rerun *r, const char *suffix) {
       (stat(given->text, &info) != 0 || !S_ISREG(info.st_mode) ||
        staged_descriptor(given->text) >= 0))
     return false;
-  const int stem = given->given ? stem_length(given->text) : 0;
   r->suffix = suffix;
-  r->trail_path = given->given ? arena_printf(r->loaded->arena, "%.*s%s%s", stem, given->text,
-                                              suffix, given->text + stem)
-                               : name_of(r, 1);
+  r->trail_path = name_of(r, 1);
   r->trail_command = command_of(r);
   return true;
 }
@@ -193,25 +199,24 @@ bool rerun_name(struct rerun *r, const char *property, uint32_t number) {
                                      : arena_printf(arena, ".property-%u", number));
 }
 
-void rerun_choose(struct rerun *r, const struct trailfile *trail) {
+bool rerun_choose(struct rerun *r, const struct trailfile *trail) {
   jmp_buf out_of_memory;
-  if (r->loaded->o->value[OPTION_TRAIL].given || !trailfile_is_other(r->trail_path, trail))
-    return;
-  const char *volatile path = r->trail_path;
-  if (setjmp(out_of_memory) == 0) {
-    arena_guard(r->loaded->arena, &out_of_memory);
-    for (uint32_t i = 2; i < MAX_TRIES && trailfile_is_other(r->trail_path, trail); i++)
-      r->trail_path = name_of(r, i);
-    r->trail_command = command_of(r);
-  } else {
-    r->trail_path = path;
-    fprintf(r->loaded->o->messages,
-            "warning: the counterexample of another model in %s is replaced\n", path);
+  if (!rerun_is_taken(r, r->trail_path, trail))
+    return true;
+  if (setjmp(out_of_memory) != 0) {
+    arena_guard(r->loaded->arena, NULL);
+    errno = ENOMEM;
+    return false;
   }
+  arena_guard(r->loaded->arena, &out_of_memory);
+  for (uint32_t i = 2; i == 2 || rerun_is_taken(r, r->trail_path, trail); i++)
+    r->trail_path = name_of(r, i);
+  r->trail_command = command_of(r);
   arena_guard(r->loaded->arena, NULL);
+  return true;
 }
 
 void rerun_print_trail(const struct rerun *r, FILE *out) {
-  fprintf(out, "written to %s; this shows it again%s:\n%s\n", r->trail_path,
+  fprintf(out, "written to %s; this shows it again%s:\n%s\n", clean_name(r->trail_path).at,
           r->model_is_piped ? ", with the model on standard input" : "", r->trail_command);
 }

@@ -16,6 +16,7 @@ struct rerun {
   const char *from_write, *from_resume; /* commands that resume from each checkpoint, or NULL */
   const char *check_command;            /* repeats the whole check; options may follow */
   bool model_is_piped;
+  bool is_name_default; /* as in struct driver_mode */
 };
 
 /* "dir/bakery.3.dve" gives "bakery.3.trail", with the suffix before the extension. */
@@ -31,8 +32,10 @@ bool rerun_suffix(struct rerun *, const char *suffix);
  * name, or its number if the name is unsuitable. False if --trail names a device or a pipe,
  * which takes only the first trail. */
 bool rerun_name(struct rerun *, const char *property, uint32_t number);
-/* Picks another file name if the default one holds the trail of another model. */
-void rerun_choose(struct rerun *, const struct trailfile *);
+/* True if the file holds another counterexample, and the user has not named it. */
+bool rerun_is_taken(const struct rerun *, const char *path, const struct trailfile *);
+/* Picks another file name if the present one is taken. False, with errno set, if it cannot. */
+bool rerun_choose(struct rerun *, const struct trailfile *);
 void rerun_print_trail(const struct rerun *, FILE *);
 /* After an interrupt or the time limit, prints the command that resumes from the checkpoint.
  * After the memory limit, says what that holds. */

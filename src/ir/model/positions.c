@@ -16,7 +16,7 @@ uint32_t ir_type_bytes(const struct ir_type *type) {
 struct ts_position ir_position(struct span span) {
   struct ts_position position = {NULL, 0, 0};
   if (span.source) {
-    position.file = span.source->name;
+    position.file = span.source->shown;
     position.line = source_line(span.source, span.begin);
     position.column = source_column(span.source, span.begin);
   }

@@ -17,6 +17,7 @@
 #include "foreign/foreign.h"
 
 #include <string.h>
+#include <strings.h>
 #include <xxhash.h>
 
 struct c_reader {
@@ -108,6 +109,11 @@ static bool c_recognises(const struct source *source) {
   return source->length > 4 && object_has_magic(source->text);
 }
 
+static bool has_object_suffix(const char *name) {
+  const char *suffix = strrchr(name, '.');
+  return suffix != NULL && strcasecmp(suffix, ".so") == 0;
+}
+
 static void add_hash(struct c_reader *r, const struct source *source) {
   r->claims.hash = XXH3_64bits_withSeed(source->text, source->length, r->claims.hash);
 }
@@ -169,6 +175,13 @@ static struct ts *c_open(struct arena *arena, struct diag *diag, const struct so
   if (SYSTEM_IS_BROWSER) {
     diag_error(diag, (struct span){source, 0, 0},
                "the browser cannot run C: " SYSTEM_BROWSER_HINT);
+    return NULL;
+  }
+  if (c_recognises(source) && !r.options->allow_c && !has_object_suffix(source->name)) {
+    diag_error(diag, (struct span){0},
+               "%s holds machine code, but its name does not end in .so", source->name);
+    diag_hint(diag, "it is a program that runs with your rights on this machine: give "
+                    "--allow-c if you trust it");
     return NULL;
   }
   add_hash(&r, source);

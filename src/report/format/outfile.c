@@ -5,6 +5,7 @@
  */
 #include "report/format/outfile.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdint.h>
@@ -13,36 +14,54 @@
 #include <unistd.h>
 
 const struct outfile_kind
-    outfile_trail = {"a trail", {"cairn trail "}},
-    outfile_json = {"JSON written by Cairn", {"{\n  \"format\": 1,\n  \"cairn\": "}},
+    outfile_trail = {"a trail", .prefix = {"cairn trail "}},
+    outfile_json = {"JSON written by Cairn", .prefix = {"{\n  \"format\": 1,\n  \"cairn\": "}},
     outfile_junit = {"a JUnit report of this program",
-                     {"<?xml version=\"1.0\"?>\n<testsuites name=\"cairn\""}},
-    outfile_graph = {"a graph", {"digraph ", "des ("}},
-    outfile_chart = {"a chart", {"<?xml", "<svg"}},
-    outfile_html = {"a page", {"<!DOCTYPE html>"}},
-    outfile_checkpoint = {"a checkpoint",
-                          {"\x89"
-                           "cairn\n"}};
+                     .prefix = {"<?xml version=\"1.0\"?>\n<testsuites name=\"cairn\""}},
+    outfile_graph = {"a graph written by Cairn",
+                     {"digraph /* " OUTFILE_MARK " */ "},
+                     {OUTFILE_MARK_BLANK}},
+    outfile_chart = {"a chart written by Cairn",
+                     {"<svg data-generator=\"Cairn\" "},
+                     {"\n" OUTFILE_MARK_XML}},
+    outfile_html = {"a page written by Cairn",
+                    .prefix = {"<!DOCTYPE html>\n" OUTFILE_MARK_XML}},
+    outfile_tables = {"a table written by Cairn",
+                      .suffix = {OUTFILE_MARK ".\n", OUTFILE_MARK_XML, OUTFILE_MARK_BLANK}},
+    outfile_checkpoint = {"a checkpoint", .prefix = {"\x89"
+                                                     "cairn\n"}};
 
 bool outfile_is_trail_name(const char *name) {
   const char *ending = strrchr(name, '.');
   return ending != NULL && strcmp(ending, ".trail") == 0;
 }
 
+static bool has_at(int file, off_t offset, const char *mark) {
+  char found[64];
+  const size_t n = strlen(mark);
+  assert(n <= sizeof found);
+  return pread(file, found, n, offset) == (ssize_t)n && memcmp(found, mark, n) == 0;
+}
+
 bool outfile_holds_other(const char *path, const struct outfile_kind *kind) {
   struct stat info;
-  char head[64];
   if (stat(path, &info) != 0 || !S_ISREG(info.st_mode) || info.st_size == 0)
     return false;
-  FILE *file = fopen(path, "rb");
-  size_t n = file == NULL ? 0 : fread(head, 1, sizeof head, file);
-  if (file != NULL)
-    fclose(file);
-  for (uint32_t i = 0; kind->prefix[i] != NULL; i++)
-    if (n >= strlen(kind->prefix[i]) &&
-        memcmp(head, kind->prefix[i], strlen(kind->prefix[i])) == 0)
-      return false;
-  return true;
+  const int file = open(path, O_RDONLY | O_CLOEXEC);
+  if (file < 0)
+    return true;
+  bool is_own = false;
+  for (const char *const *mark = kind->prefix; *mark != NULL; mark++)
+    is_own |= has_at(file, 0, *mark);
+  for (const char *const *mark = kind->suffix; *mark != NULL; mark++)
+    is_own |= has_at(file, info.st_size - (off_t)strlen(*mark), *mark);
+  close(file);
+  return !is_own;
+}
+
+void outfile_append_mark(const struct outfile *out, const char *mark) {
+  if (out->staged.target != NULL)
+    fputs(mark, out->file);
 }
 
 /* Opens the stream on a copy of the descriptor. */

@@ -20,11 +20,19 @@ struct outfile {
 /* How Cairn recognises its own output of one kind, which it may overwrite. */
 struct outfile_kind {
   const char *description; /* "a trail" */
-  const char *prefix[4];   /* the possible beginnings of such a file, terminated by NULL */
+  /* Such a file has one of these beginnings, or one of these endings. NULL ends each list. */
+  const char *prefix[2], *suffix[4];
 };
 
+/* The marks of formats that other programs write too. A format without comments is marked by
+ * empty lines, whose line ends alternate. */
+#define OUTFILE_MARK       "Written by Cairn"
+#define OUTFILE_MARK_XML   "<!-- " OUTFILE_MARK " -->\n"
+#define OUTFILE_MARK_BLANK "\n\r\n\n"
+
 extern const struct outfile_kind outfile_trail, outfile_json, outfile_junit, outfile_graph,
-    outfile_chart, outfile_html, outfile_checkpoint; /* which base/sink.h writes */
+    outfile_chart, outfile_html, outfile_tables,
+    outfile_checkpoint; /* which base/sink.h writes */
 
 /* True if `path` is a nonempty regular file that is not of this kind. */
 bool outfile_holds_other(const char *path, const struct outfile_kind *);
@@ -34,6 +42,8 @@ bool outfile_is_trail_name(const char *name);
 
 /* False, with errno set, if the file cannot be created. */
 bool outfile_open(struct outfile *, const char *path);
+/* Appends a mark, unless the output goes to a stream, which nothing replaces. */
+void outfile_append_mark(const struct outfile *, const char *mark);
 /* Flushes any stream. Returns 0, or the error number if something could not be written. */
 int outfile_flush(FILE *);
 /* Closes the file and gives it its name. False, with errno set and the temporary file removed,

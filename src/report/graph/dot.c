@@ -8,6 +8,7 @@
 
 #include "base/graphviz.h"
 #include "base/utf8.h"
+#include "report/format/outfile.h"
 #include "report/trail/steps.h"
 #include "ts/describe/value.h"
 #include "ts/describe/wording.h"
@@ -15,7 +16,7 @@
 #include <string.h>
 
 static void dot_begin(const struct state_graph *g) {
-  fputs("digraph \"", g->out);
+  fprintf(g->out, "%s\"", outfile_graph.prefix[0]);
   graphviz_print(g->out, g->ts->shape->name);
   fputs("\" {\n  graph [nodesep=0.15, ranksep=0.35];\n  node [shape=box, style=rounded, "
         "fontname=\"sans-serif\", fontsize=10];\n"

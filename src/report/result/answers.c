@@ -2,6 +2,8 @@
 #include "report/format/number.h"
 #include "report/outcome.h"
 
+#include "base/clean.h"
+
 #include <ctype.h>
 #include <string.h>
 
@@ -39,5 +41,6 @@ void outcome_print_answer_notes(const struct outcome *run, FILE *out) {
   }
   for (uint32_t i = 0; i < run->n_answers; i++)
     if (run->answer[i].trail_file != NULL)
-      fprintf(out, "witness     %s: %s\n", run->answer[i].id, run->answer[i].trail_file);
+      fprintf(out, "witness     %s: %s\n", run->answer[i].id,
+              clean_name(run->answer[i].trail_file).at);
 }

@@ -8,6 +8,7 @@
 #include "report/outcome.h"
 #include "report/trail/cycle.h"
 
+#include "base/clean.h"
 #include "base/utf8.h"
 
 #include <string.h>
@@ -115,7 +116,7 @@ static void print_violation(const struct outcome_claim *c, int room, FILE *out) 
              number_plural(c->length));
   fputs(text, out);
   if (c->trail_file != NULL && (int)strlen(text) + 2 + utf8_width(c->trail_file) <= room)
-    fprintf(out, ": %s", c->trail_file);
+    fprintf(out, ": %s", clean_name(c->trail_file).at);
 }
 
 static void print_open(const struct outcome_claim *c, FILE *out) {

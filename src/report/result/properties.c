@@ -2,6 +2,7 @@
 #include "report/format/number.h"
 #include "report/outcome.h"
 
+#include "base/clean.h"
 #include "base/utf8.h"
 
 #include <string.h>
@@ -50,7 +51,7 @@ void outcome_print_properties(const struct outcome *run, FILE *out, bool color) 
     if (c->is_implied && c->verdict == OUTCOME_VERIFIED)
       fputs("; deadlocks were not checked", out);
     if (c->trail_file != NULL)
-      fprintf(out, "; see %s", c->trail_file);
+      fprintf(out, "; see %s", clean_name(c->trail_file).at);
     fputc('\n', out);
   }
 }

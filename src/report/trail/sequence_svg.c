@@ -10,6 +10,8 @@
  */
 #include "report/trail/sequence.h"
 
+#include "report/format/outfile.h"
+
 #include "report/trail/sequence_pen.h"
 
 #include "base/utf8.h"
@@ -163,10 +165,10 @@ static void put_head(const struct sequence_pen *pen, const struct picture *p, ui
   FILE *out = pen->out;
   const uint32_t height = y_of(p->chart->n_rows);
   fprintf(out,
-          "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"%u\" height=\"%u\" "
+          "%sxmlns=\"http://www.w3.org/2000/svg\" width=\"%u\" height=\"%u\" "
           "viewBox=\"0 0 %u %u\" font-family=\"ui-monospace, monospace\" "
           "font-size=\"12\">\n<title>",
-          width, height, width, height);
+          outfile_chart.prefix[0], width, height, width, height);
   put(out, pen->title, UINT32_MAX);
   fputs("</title>\n<style>.n{fill:#777}.m{fill:none;stroke:#1560a8;stroke-width:1.5;"
         "marker-end:url(#a)}.x{fill:none;stroke:#c22}.d{stroke-dasharray:5 4}.w{fill:#c22}"

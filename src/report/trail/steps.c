@@ -4,6 +4,7 @@
 #include "report/format/number.h"
 #include "report/format/style.h"
 
+#include "base/clean.h"
 #include "base/terminal.h"
 #include "ts/describe/value.h"
 #include "ts/describe/wording.h"
@@ -452,7 +453,9 @@ static void print_notes(const struct steps *steps, uint32_t i) {
     }
     do {
       const size_t n = strcspn(text, "\n");
-      fprintf(steps->out, "%*s> %.*s\n", steps_indent(steps), "", (int)n, text);
+      fprintf(steps->out, "%*s> ", steps_indent(steps), "");
+      clean_print(steps->out, text, n, "\t");
+      fputc('\n', steps->out);
       text += n + (text[n] != '\0' ? 1 : 0);
     } while (*text != '\0');
   }
@@ -465,11 +468,13 @@ static bool continue_output(const struct steps *steps, uint32_t i, bool *is_open
   for (struct inside_note note = {0}; inside_next(steps->inside, i, &note);)
     for (const char *at = note.kind == TS_TRACE_PRINT ? inside_text(steps->inside, &note, "")
                                                       : "";
-         *at != '\0'; at++) {
+         *at != '\0';) {
+      const size_t n = MIN_OF(strcspn(at, "\n") + 1, strlen(at));
       if (!*is_open)
         fprintf(steps->out, "%*s> ", steps_indent(steps), "");
-      fputc(*at, steps->out);
-      *is_open = *at != '\n';
+      clean_print(steps->out, at, n, "\t\n");
+      at += n;
+      *is_open = at[-1] != '\n';
       has_printed = true;
     }
   return has_printed;

@@ -512,8 +512,9 @@ static int format_of(const struct trailfile *trail) {
   return is_new || has_fairness(trail) || trail->acceptance || trail->progress ? 4 : 3;
 }
 
-/* Writes only the first lines: the format, the model and its options. The format is the
- * oldest that can hold the trail, so that earlier releases can read it where possible. */
+/* Writes only the first lines: the format, the model, its options and the invariants. The
+ * format is the oldest that can hold the trail, so that earlier releases can read it where
+ * possible. */
 static void trailfile_write_head(FILE *out, const struct trailfile *trail) {
   assert(format_of(trail) <= NEWEST_FORMAT);
   fprintf(out, "cairn trail %d\nmodel %016llx ", format_of(trail),
@@ -521,6 +522,7 @@ static void trailfile_write_head(FILE *out, const struct trailfile *trail) {
   write_escaped(out, trail->model);
   fputc('\n', out);
   write_texts(out, "option ", trail->option, trail->n_options);
+  write_texts(out, "invariant ", trail->invariant, trail->n_invariants);
 }
 
 /* An event's choice counts the paths through its atomic sequence. If those are too many to
@@ -567,7 +569,6 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
   char buffer[CAUSE_TEXT];
   const char *cause = cause_of(trail, buffer);
   trailfile_write_head(out, trail);
-  write_texts(out, "invariant ", trail->invariant, trail->n_invariants);
   if (trail->places > 0)
     fprintf(out, "places %u\n", trail->places);
   if (trail->merging == TS_MERGE_LEGACY && format_of(trail) >= 4)
@@ -631,28 +632,49 @@ static bool starts_with(const char *line, const char *word) {
   return strncmp(line, word, strlen(word)) == 0;
 }
 
-/* The size of the buffers and the reading are chosen by the check. */
+/* The line `claim` says which claim has failed. The size of the buffers and the reading are
+ * chosen by the check. */
 static bool is_ignored(const char *option) {
   static const char *const name[] = {
-      "claim=", "ltl=", "unfair=", "buffer=", "full-buffer=", "reading="};
+      "claim=", "unfair=", "buffer=", "full-buffer=", "reading="};
   for (uint32_t i = 0; i < COUNT_OF(name); i++)
     if (starts_with(option, name[i]))
       return true;
   return false;
 }
 
-/* The next line that identifies the model or its options, or NULL. */
+/* The next line that identifies the model, its options or the property, or NULL. */
 static const char *next_head_line(struct head *head) {
   while (getline(&head->line, &head->capacity, head->file) > 0) {
     char *line = head->line;
     line[strcspn(line, "\n")] = '\0';
     if (starts_with(line, "initial "))
       return NULL;
-    if (starts_with(line, "model ") ||
+    if (starts_with(line, "model ") || starts_with(line, "invariant ") ||
+        starts_with(line, "claim ") ||
         (starts_with(line, "option ") && !is_ignored(line + strlen("option "))))
       return line;
   }
   return NULL;
+}
+
+/* A claim can fail in a finite run or in a cycle. Every other kind of error is a property. */
+static enum search_error_kind property_of(enum search_error_kind kind) {
+  return kind == SEARCH_ACCEPTANCE ? SEARCH_CLAIM : kind;
+}
+
+/* Reads on to the line of the error. */
+static bool has_other_error(struct head *head, enum search_error_kind own) {
+  while (own != SEARCH_NO_ERROR && getline(&head->line, &head->capacity, head->file) > 0) {
+    if (!starts_with(head->line, "error "))
+      continue;
+    char *name = head->line + strlen("error ");
+    name[strcspn(name, " ")] = '\0';
+    for (enum search_error_kind kind = 0; kind <= SEARCH_NOT_REVERSIBLE; kind++)
+      if (strcmp(name, search_error_name(kind)) == 0)
+        return property_of(kind) != property_of(own);
+  }
+  return false;
 }
 
 /* Compares two "model" lines by file. Models from standard input are compared by hash. */
@@ -678,14 +700,17 @@ bool trailfile_is_other(const char *path, const struct trailfile *trail) {
   char *text = NULL;
   size_t size = 0;
   FILE *to = existing.file == NULL ? NULL : open_memstream(&text, &size);
-  bool other = false;
   if (to != NULL) {
     trailfile_write_head(to, trail);
+    write_texts(to, "claim ", &trail->claim, trail->claim != NULL);
     if (fclose(to) == 0)
       own.file = fmemopen(text, size, "r");
   }
-  if (own.file != NULL && getline(&existing.line, &existing.capacity, existing.file) > 0)
-    other = starts_with(existing.line, "cairn trail ") && differ(&existing, &own);
+  const bool other = existing.file != NULL &&
+                     getline(&existing.line, &existing.capacity, existing.file) > 0 &&
+                     starts_with(existing.line, "cairn trail ") &&
+                     (own.file == NULL || differ(&existing, &own) ||
+                      has_other_error(&existing, trail->error.kind));
   if (own.file != NULL)
     fclose(own.file);
   if (existing.file != NULL)

@@ -80,8 +80,8 @@ struct trailfile {
 /* Writes a whole trail. Errors show in ferror(out). */
 void trailfile_write(FILE *out, const struct trailfile *);
 
-/* True if `path` holds a trail of another model file, or of the same one with other options.
- * Claims, formulas and invariants are ignored. False if it is not a trail or cannot be read. */
+/* True if `path` holds a trail of another model file, or of the same one with other options or
+ * for another property. False if it is not a trail or cannot be read. */
 bool trailfile_is_other(const char *path, const struct trailfile *);
 
 /* Parses a trail strictly. On anything unexpected it reports one error with its position and
