@@ -53,7 +53,7 @@ def check_an_element_that_holds_no_channel(t):
                         ("some[0] = c; some[i]?[1]", []),
                         ("some[0] = c", ["--invariant", "i < 9", "--invariant", "len(some[i]) < 5"])]:
         t.file("m.pml", head + f"init {{ {body} }}\n")
-        error = t.check("m.pml", *words, status=1)["error"]
+        error = t.check("m.pml", *words, "--trail", "m.trail", status=1)["error"]
         assert "no such channel" in error["message"] and error["values"] == "some[i] is 0 (i = 1)", (body, error)
         t.run("trail", "m.pml")
 

@@ -309,13 +309,13 @@ def check_several_marks_need_fewer_states(t):
     # Unlike `often`, these are no fairness premises, which would not be translated.
     answered = " && ".join("[] (x == %d -> <> (x == %d))" % pair for pair in [(1, 5), (7, 9), (11, 15)])
     for cycles, word in [("ndfs", ""), ("scc", "general\n")]:
-        done = t.run("check", "--cycles", cycles, "--ltl", "!(%s)" % answered, "m.pml", status=1)
+        done = t.run("check", "--cycles", cycles, "--ltl", "!(%s)" % answered, "m.pml", "--trail", "m.trail", status=1)
         text = (t.folder / "m.trail").read_text()
         assert ("\ngeneral\n" in text) == (word != ""), text
         shown = t.run("trail", "m.pml", "m.trail").stdout
         steps = [line for line in done.stdout.splitlines() if line.startswith("   ")]
         assert steps and all(line in shown for line in steps), shown
-    t.run("check", "--ltl", "<> (x == 30)", "m.pml", status=1)
+    t.run("check", "--ltl", "<> (x == 30)", "m.pml", "--trail", "m.trail", status=1)
     t.file("bad.trail", (t.folder / "m.trail").read_text().replace("statement ", "general\nstatement ", 1))
     t.error("trail", "m.pml", "bad.trail", says="no claim '<> (x == 30)' with several marks")
 
@@ -592,10 +592,10 @@ def check_automata_of_other_tools(t):
     t.file("a.hoa", HOA)
     answer = t.check("--claim", "a.hoa", "m.dve", status=1)
     assert answer["error"]["message"] == "automaton a.hoa accepts a run" and answer["error"]["kind"] == "acceptance-cycle"
-    t.run("trail", "m.dve", "m.trail")
+    t.run("trail", "m.dve", answer["trail"])
     t.file("a.hoa", HOA.replace("x == 2", "x == 8"))
     assert t.check("--claim", "a.hoa", "m.dve")["verdict"] == "verified"
-    t.error("trail", "m.dve", "m.trail", says="since the model has changed")
+    t.error("trail", "m.dve", answer["trail"], says="since the model has changed")
     t.file("a.hoa", HOA.replace("x == 2", "y == 2"))
     t.error("check", "--claim", "a.hoa", "m.dve", says="proposition:1:1")
     t.file("a.hoa", HOA.replace("Inf(0) & Inf(1)", "Fin(0) & Inf(2)"))

@@ -160,7 +160,7 @@ def check_invariants(t):
     for options, line in [(["--invariant", "x < 2"], 3), (["--claim", "small"], 3), (["--ltl", "[] (x != 1)"], 2),
                           (["--claim", "small", "--claim", "zero"], 2), (["--invariant", "x > 0"], 1)]:
         assert verdict(t, model, "a\nb\nc\n", *options) == ("violated", line), options
-    assert "violates the invariant x > 0" in t.run("trail", "m.pml", "m.log.trail").stdout
+    assert "violates the invariant x > 0" in t.run("trail", "m.pml", "m.log-4.trail").stdout
     assert verdict(t, model, "a\n", "--claim", "zero") == YES
     assert verdict(t, model, "a\nc\n", "--claim", "zero") == ("mismatch", 2)
     assert verdict(t, one(r'if :: x = 1 :: skip; skip fi; x = 0; printf("a\n")'), "a\n", "--ltl", "[] !x") == YES

@@ -174,11 +174,12 @@ def check_trails_of_unmatched_memory_replay(t):
             t.run("trail", "m.pml", "m.trail", "--allow-c", "--compiler", "tcc")
     t.file("m.pml", UNMATCHED % "< 4" + "ltl p { [] (y < 3 || c_expr { n < 3 }) }")
     assert "violated" in t.run("check", "m.pml", "--allow-c", status=1).stdout
-    t.run("trail", "m.pml", "m.trail", "--allow-c")
+    t.run("trail", "m.pml", "m-2.trail", "--allow-c")
 
 
 def check_a_variable_may_have_the_name_of_a_function(t):
     t.file("m.pml", "c_decl { int log, read[9], time; }\nbyte x;\n"
+                    'c_track "&log" "sizeof log" c_track "read" "sizeof read" c_track "&time" "sizeof time"\n'
                     "active proctype P() { c_code { log = 3; read[8] = 4; time = 5; now.x = log + read[8] + time; }; assert(x == 12) }")
     for compiler in COMPILERS:
         assert t.check("m.pml", "--allow-c", "--compiler", compiler)["verdict"] == "verified"
@@ -378,8 +379,8 @@ def check_probes_leave_untracked_memory_to_its_search(t):
 byte done;
 active [3] proctype P() { byte i; end: do :: d_step { i < 30; i++; c_code { fired++; } } od }
 active proctype Q() { timeout; c_code { fprintf(stderr, "fired %d\\n", fired); } }""")
-    done = t.run("check", "m.pml", "--allow-c", "--plan", "auto", "--plan-after", "100", "--json", "-")
-    assert json.loads(done.stdout)["plan"]["probes"] > 0
+    done = t.run("check", "m.pml", "--allow-c", "--plan", "auto", "--plan-after", "100", "--json", "-", status=3)
+    assert json.loads(done.stdout)["plan"]["probes"] > 0 and "('fired')" in json.loads(done.stdout)["reason"]
     assert re.findall(r"fired (\d+)", done.stderr)[-1] == str(3 * 30 * 31 * 31), done.stderr
 
 

@@ -214,7 +214,7 @@ def check_trails_show_dead_values(t):
     t.file("m.pml", "byte g;\nactive proctype P() { byte k; do :: k = 2; g == k - 2; k = 5 :: g == 1 -> break od }\n")
     done = t.run("check", "--reduce", "dead", "--ltl", "<> (g == 1)", "m.pml", status=1)
     assert re.search(r"steps? 4 (to \d+ repeat|repeats) forever", done.stdout) and "P[0]:k: 5 -> 2" in done.stdout, done.stdout
-    t.run("trail", "m.pml", "m.trail")
+    t.run("trail", "m.pml", "m-2.trail")
     # A step is merged or not whether or not dead variables are cleared: f is cleared by two processes, and read by none.
     t.file("m.pml", "bit f[2]; chan c = [2] of { byte };\nproctype P(byte p) { false }\n"
                     "active proctype Q() { byte x, y; c!1; f[y % 2] = x }\n"
@@ -227,7 +227,7 @@ def check_trails_show_dead_values(t):
         done = t.run("check", "--reduce", "dead", "--ltl", "!([]<> (g0 == 1) && []<> (g1 == 1))", *words, "--force",
                      "m.pml", status=1)
         assert "audit" not in done.stderr, done.stderr
-        t.run("trail", "m.pml", "m.trail")
+        t.run("trail", "m.pml", "m-3.trail")
 
 
 def check_clearing_does_not_change_merging(t):

@@ -168,7 +168,7 @@ static const struct cairn_condition good[] = {{"good", hold}};"""
     t.file("a.hoa", 'HOA: v1 States: 2 Start: 0 AP: 1 "good" Acceptance: 1 Inf(0)\n'
                     "--BODY--\nState: 0 [t] 1 {0}\nState: 1 [0] 1 [!0] 0\n--END--\n")
     words = ["m.c", "--compiler", "tcc", "--claim", "a.hoa"]
-    t.check(*words, "-DHANG=0")
+    assert t.check(*words, "-DHANG=0", status=3)["reason"].startswith("no error was found")  # `n` has changed
     shown, answer = t.timed(0.2, *words, "-DHANG=3")
     assert shown.startswith("inconclusive: the time limit was reached after 2 states") and not answer["errors"], shown
 

@@ -70,7 +70,7 @@ def check_linked_code_shares_the_generator_of_the_text(t):
     t.file("m.pml", "c_decl { int draw(void); }\nint a, b;\n"
            "init { c_code { srand(1); rand(); now.a = rand(); srand(1); draw(); now.b = rand(); }; assert(a == b) }")
     t.file("part.c", "int rand(void); int draw(void) { return rand(); }")
-    t.run("check", "m.pml", "--allow-c", "--link", "part.c")
+    assert "no error was found" in t.run("check", "m.pml", "--allow-c", "--link", "part.c", status=3).stdout
 
 
 def check_a_compiled_model_keeps_its_names_and_cannot_exit(t):
@@ -174,8 +174,8 @@ def check_a_constructor_cannot_end_any_command(t):
         assert done.returncode == 3 and NO_VERDICT in done.stderr, (ending, done)
         compile_c(t, "-shared", "-fPIC", "-I", f"{t.source}/include", "-o", "m.so",
                   t.file("m.c", model(before=start % ending)))
-        for name in "m.so", t.file("model", (t.folder / "m.so").read_bytes()):
-            assert NO_VERDICT in t.run("check", name, status=3).stderr, ending
+        for words in ["m.so"], [t.file("model", (t.folder / "m.so").read_bytes()), "--allow-c"]:
+            assert NO_VERDICT in t.run("check", *words, status=3).stderr, ending
 
 
 @large

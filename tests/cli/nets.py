@@ -715,7 +715,7 @@ def check_counters_are_widened(t):
     assert "needs fewer than 70000 tokens in q" in t.run("trail", "m.pnml", "m.trail").stdout
     t.file("m.pnml", GROWING)
     assert t.check("m.pnml", "--ltl", "[] p == 1", status=1)["error"]["kind"] == "unbounded"
-    t.run("trail", "m.pnml", "m.trail")
+    t.run("trail", "m.pnml", "m-2.trail")
 
 
 def check_what_editors_save(t):

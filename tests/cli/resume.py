@@ -172,7 +172,7 @@ def resume_after_each_answer(t, dials, words, seconds, answers=ANSWERS):
         if error:
             assert resumed["error"]["kind"] == error, resumed["error"]
             assert resumed["engine"] == ("explicit" if "explicit" in words else "symbolic"), last
-            shown = json.loads(t.run("trail", "m.pml", "m.trail", "--json", "-").stdout)
+            shown = json.loads(t.run("trail", "m.pml", resumed["trail"], "--json", "-").stdout)
             assert shown["error"]["kind"] == error, shown
 
 

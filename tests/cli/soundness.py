@@ -145,11 +145,12 @@ def check_c_pointers_reach_model_variables(t):
             t.run("trail", "--allow-c", name, "m.trail")
 
 
-def check_only_untracked_c_memory_is_warned_of(t):
+def check_only_untracked_c_memory_prevents_a_proof(t):
     for compiler in "tcc", "cc":
         for track in "", 'c_track "&n" "sizeof n"':
             t.file("m.pml", "c_decl { int n; }\n%s\ninit { c_code { n++; }; assert(c_expr { n == 1 }) }" % track)
-            said = t.run("check", "m.pml", "--allow-c", "--compiler", compiler, "--ltl", "<> false || [] true").stderr
+            said = t.run("check", "m.pml", "--allow-c", "--compiler", compiler, "--ltl", "<> false || [] true",
+                         status=0 if track else 3).stdout
             assert ("c_track" in said) == (not track), said
 
 

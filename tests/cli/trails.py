@@ -218,8 +218,8 @@ def check_trails_of_other_models_are_kept(t):
     assert (t.folder / "m.trail").read_text() == first
     t.file("m.pml", OPTIONAL.replace("x = 2", "x = 1 + 1"))  # an edited model is the same one
     assert trail("m.pml") == "m.trail" and (t.folder / "m.trail").read_text() != first
-    assert trail("--invariant", "x == 0", "m.pml") == "m.trail" and trail("--trail", "m-2.trail", "m.pml") == "m-2.trail"
-    assert trail("-DN=2", "m.pml") == "m-5.trail"
+    assert trail("--invariant", "x == 0", "m.pml") == "m-5.trail" and trail("--trail", "m-2.trail", "m.pml") == "m-2.trail"
+    assert trail("-DN=2", "m.pml") == "m-6.trail"
 
 
 def svg_texts(path):

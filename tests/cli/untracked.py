@@ -52,7 +52,7 @@ def check_an_initial_value_may_fill_a_table(t):
     text = ("c_decl { int table[4]; int fill(void) { for (int k = 0; k < 4; k++) table[k] = 1; return 1; } }\n"
             "byte i; active proctype P() { do :: i = (i + 1) %% 4; assert(c_expr { table[now.i] }) od }\n%s")
     assert holds(t, text % 'c_state "int ready" "Hidden" "fill()"') == "verified: no error in 8 states (exact)\n"
-    t.run("check", t.file("m.pml", text % "init { c_code { fill(); } }"), "--allow-c", status=1)
+    changes(t, "c_track", text=text % "init { c_code { fill(); } }")  # P may read the table before that
 
 
 def check_thread_local_variables_of_linked_code(t):

@@ -243,14 +243,12 @@ const char *target_refusal_by_suite(const struct target *target,
                                     struct arena *arena) {
   char why[TARGET_MESSAGE_SIZE];
   bool is_input = false;
-  if (target_refused(target, arena, why))
-    return arena_text(arena, why, strlen(why));
   for (uint32_t i = 0; !is_input && i < suite->n_rows; i++)
     is_input = source_same_file(target->path, suite->row[i].model);
   for (uint32_t i = 0; !is_input && may_be_included && i < suite->n_rows; i++)
     is_input = row_reads(&suite->row[i], target->path, arena);
   if (!is_input)
-    return NULL;
+    return target_refused(target, arena, why) ? arena_text(arena, why, strlen(why)) : NULL;
   return arena_printf(arena, "--%s %s would overwrite a model of the suite: name another file",
                       options_entry(target->option)->name, target->path);
 }

@@ -685,13 +685,16 @@ static bool is_same_model(const char *a, const char *b) {
   return source_same_file(a + hash, b + hash);
 }
 
-static bool differ(struct head *a, struct head *b) {
+/* After an edit, a check replaces its trail even if it now finds another kind of error. */
+static bool differ(struct head *a, struct head *b, enum search_error_kind kind_of_b) {
+  bool is_edited = false;
   for (;;) {
     const char *one = next_head_line(a), *other = next_head_line(b);
     if (one == NULL || other == NULL)
-      return one != other;
+      return one != other || (!is_edited && has_other_error(a, kind_of_b));
     if (starts_with(one, "model ") ? !is_same_model(one, other) : strcmp(one, other) != 0)
       return true;
+    is_edited |= strncmp(one, other, strlen("model 0123456789abcdef")) != 0;
   }
 }
 
@@ -709,8 +712,7 @@ bool trailfile_is_other(const char *path, const struct trailfile *trail) {
   const bool other = existing.file != NULL &&
                      getline(&existing.line, &existing.capacity, existing.file) > 0 &&
                      starts_with(existing.line, "cairn trail ") &&
-                     (own.file == NULL || differ(&existing, &own) ||
-                      has_other_error(&existing, trail->error.kind));
+                     (own.file == NULL || differ(&existing, &own, trail->error.kind));
   if (own.file != NULL)
     fclose(own.file);
   if (existing.file != NULL)
