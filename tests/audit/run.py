@@ -62,7 +62,7 @@ def check_each_fault_proves_without_the_audit_and_is_caught_by_it(t):
             answer, said = check(t, fault, "m.pml", *words, status=1)
             assert is_caught(answer, said, reduction), (fault, words, answer["audit"], said)
             t.environment["CAIRN_FAULT"] = ""
-            t.run("trail", "m.pml", "m.trail")
+            t.run("trail", "m.pml", answer["trail"])
 
 
 @large

@@ -140,7 +140,7 @@ def check_c_pointers_reach_model_variables(t):
                   " n++; n == 2; c_code { *p[1 - PA->_pid] = 7; }; v; assert(v OP 7); end: false }"):
         for compiler in "tcc", "cc":
             for operator, status in ("==", 0), ("!=", 1):
-                name = t.file('a "b"\n.pml', model.replace("OP", operator))
+                name = t.file('a "b"\n.pml', model.replace("OP", operator) + ' c_track "&p" "sizeof p"')
                 t.check(name, "--allow-c", "--compiler", compiler, "--trail", "m.trail", status=status)
             t.run("trail", "--allow-c", name, "m.trail")
 
@@ -171,7 +171,7 @@ def check_hidden_c_memory_is_fresh_in_each_search(t):
                "ltl a { <> (x == %d) } ltl b { [] (x != %d) }" % (declarations, value, first, first))
         for compiler in "tcc", "cc":
             done = t.run("check", "m.pml", "--allow-c", "--compiler", compiler, "--trail", "m.trail", status=1)
-            assert "violated: ltl b" in done.stdout and "c_track" in done.stderr, done
+            assert "violated: ltl b" in done.stdout and "c_track" in done.stdout, done
         t.run("trail", "--allow-c", "m.pml", "m.trail")
 
 

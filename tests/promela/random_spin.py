@@ -38,7 +38,8 @@ def ask_spin(text):
 
 def ask_cairn(cairn, folder, extra):
     p = run([cairn, "check", "m.pml", "--spin", "--warn", "no-spin", "--keep-going", "--trail", os.devnull, "--json", "-", *extra], folder)
-    if p.returncode not in (0, 1) or "{" not in p.stdout:
+    is_complete = p.returncode in (0, 1) or "no error was found, but steps change C memory" in p.stdout
+    if not is_complete or "{" not in p.stdout:
         return None, "cairn: exit status %d: %s" % (p.returncode, p.stderr.strip()[:400])
     j = json.loads(p.stdout[p.stdout.index("{"):])
     wrong = contradictions(j, p.returncode)

@@ -4,8 +4,8 @@
     set_up.py [--cairn PROGRAM] [--count N] [--first SEED]
 
 The set-up keeps its state in a linked file, a library, the standard input, a file or the C library. The plan's
-thresholds are lowered, so that it would restart and probe. Every property must get Spin's verdict, from `cairn check`
-and from pan, and every counterexample must replay.
+thresholds are lowered, so that it would restart and probe. Every property must get Spin's verdict from pan.
+`cairn check` must find the same violations, which must replay, and may withhold a proof only for the untracked memory.
 """
 import argparse
 import json
@@ -40,6 +40,7 @@ SET_UPS = [
     "c_code { set_up(); }; size = c_expr { kept }",
 ]
 FORMULAS = ["[] (a + b < {k})", "[] (a == 1 -> <> (b == {k}))", "[] (b > 0 -> <> (a == 0 || a + b >= {k}))"]
+UNTRACKED = "no error was found, but steps change C memory"
 METHODS = [[], [], [], ["--order", "dfs"], ["--fairness", "weak"], ["--keep-going"], ["--time", "1000"]]
 
 
@@ -110,8 +111,9 @@ def compare(cairn, seed, folder):
     words = ["m.pml", "--allow-c", *link, *draw.choice(METHODS)]
     done = run(folder, [cairn, "check", *words, "--json", "-"], given)
     answer = json.loads(done.stdout)
-    found = {"safety": answer["verdict"]} if "safety" in expected else \
-        {claim["name"]: claim["verdict"] for claim in answer["claims"] if claim["name"] in expected}
+    rows = {"safety": (answer["verdict"], answer["reason"])} if "safety" in expected else \
+        {claim["name"]: (claim["verdict"], claim["message"]) for claim in answer["claims"] if claim["name"] in expected}
+    found = {name: "verified" if (why or "").startswith(UNTRACKED) else verdict for name, (verdict, why) in rows.items()}
     assert found == expected, (words, expected, found, answer["reason"], done.stderr)
     trails = list(Path(folder).glob("*.trail"))
     assert len(trails) == list(expected.values()).count("violated"), (words, trails)
