@@ -113,7 +113,8 @@ def compare(cairn, seed, folder):
     answer = json.loads(done.stdout)
     rows = {"safety": (answer["verdict"], answer["reason"])} if "safety" in expected else \
         {claim["name"]: (claim["verdict"], claim["message"]) for claim in answer["claims"] if claim["name"] in expected}
-    found = {name: "verified" if (why or "").startswith(UNTRACKED) else verdict for name, (verdict, why) in rows.items()}
+    found = {name: "verified" if (why or "").startswith(UNTRACKED) else verdict
+             for name, (verdict, why) in rows.items()}
     assert found == expected, (words, expected, found, answer["reason"], done.stderr)
     trails = list(Path(folder).glob("*.trail"))
     assert len(trails) == list(expected.values()).count("violated"), (words, trails)
