@@ -168,7 +168,7 @@ static const struct cairn_condition good[] = {{"good", hold}};"""
     t.file("a.hoa", 'HOA: v1 States: 2 Start: 0 AP: 1 "good" Acceptance: 1 Inf(0)\n'
                     "--BODY--\nState: 0 [t] 1 {0}\nState: 1 [0] 1 [!0] 0\n--END--\n")
     words = ["m.c", "--compiler", "tcc", "--claim", "a.hoa"]
-    t.check(*words, "-DHANG=0")
+    assert t.check(*words, "-DHANG=0", status=3)["reason"].startswith("no error was found")  # `n` has changed
     shown, answer = t.timed(0.2, *words, "-DHANG=3")
     assert shown.startswith("inconclusive: the time limit was reached after 2 states") and not answer["errors"], shown
 
@@ -324,6 +324,21 @@ def check_deadlocks_and_ends(t):
 def check_many_initial_states(t):
     t.file("m.c", model(more=".n_initial = 12"))
     assert t.check("m.c", "--compiler", "tcc")["states"]["stored"] == 12
+
+
+def check_machine_code_needs_its_suffix_or_permission(t):
+    t.need("cc")
+    announce = '#include <stdio.h>\n__attribute__((constructor)) static void loaded(void) { fputs("RAN", stderr); }'
+    subprocess.run(["cc", "-shared", "-fPIC", "-I", f"{t.source}/include", "-o", "m.so",
+                    t.file("source.c", model(before=announce))], cwd=t.folder, check=True)
+    assert "RAN" in t.run("check", "m.so").stderr
+    for name in "m.txt", "m", "m.c", "m.so.txt":
+        t.file(name, (t.folder / "m.so").read_bytes())
+        for command in "check", "info", "sim", "graph":
+            assert "RAN" not in t.error(command, name, says="--allow-c").stderr
+        assert t.run("check", name, "--allow-c").stderr.count("RAN") == 1
+    with open(t.folder / "m.so") as piped:
+        assert "RAN" not in t.run("check", "-", stdin=piped, status=2).stderr
 
 
 if __name__ == "__main__":
