@@ -10,6 +10,7 @@
 #include "cli/check/sizes.h"
 #include "cli/check/test_comments.h"
 
+#include "base/clean.h"
 #include "base/arena.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
@@ -478,11 +479,12 @@ static void list_checks(struct batch *s) {
     *own = *s->o;
     own->n_operands = 1;
     own->operand[0] = s->paths.at[s->sizes.n > 0 ? 0 : i];
-    s->reply[i] = (struct child){.o = own, .title = own->operand[0], .label = own->operand[0]};
+    const char *name = arena_printf(s->arena, "%s", clean_name(own->operand[0]).at);
+    s->reply[i] = (struct child){.o = own, .title = name, .label = name};
     if (s->sizes.n > 0) {
       sizes_apply(&s->sizes, i, own);
       s->reply[i].label = sizes_label(&s->sizes, i);
-      s->reply[i].title = arena_printf(s->arena, "%s %s", own->operand[0], s->reply[i].label);
+      s->reply[i].title = arena_printf(s->arena, "%s %s", name, s->reply[i].label);
     }
   }
 }

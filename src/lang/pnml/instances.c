@@ -448,7 +448,7 @@ static void make_transitions(struct instances *b, struct net *net) {
 }
 
 static struct ts_position position_of(struct span span) {
-  return (struct ts_position){.file = span.source->name,
+  return (struct ts_position){.file = span.source->shown,
                               .line = source_line(span.source, span.begin),
                               .column = source_column(span.source, span.begin)};
 }
