@@ -31,6 +31,7 @@ int command_lsp(const struct options *);
 int command_dap(const struct options *);
 int command_info(const struct options *);
 int command_graph(const struct options *);
+int command_expand(const struct options *);
 int command_automaton(const struct options *);
 int command_bench(const struct options *);
 int command_spin(const struct options *);

@@ -28,7 +28,7 @@
 /* True if standard output is text for people, not a format for programs. */
 static bool is_for_people(const struct options *o) {
   static const enum option files[] = {OPTION_JSON, OPTION_SVG, OPTION_HTML};
-  const bool picture = o->command == COMMAND_GRAPH ||
+  const bool picture = o->command == COMMAND_GRAPH || o->command == COMMAND_EXPAND ||
                        (o->command == COMMAND_AUTOMATON && o->value[OPTION_FORMAT].given);
   for (uint32_t i = 0; i < COUNT_OF(files); i++)
     if (options_to_stdout(o, files[i]))

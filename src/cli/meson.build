@@ -29,7 +29,7 @@ topics = custom_target('topics', input: '../../tools/topics.py', output: 'topics
   command: [python, '@INPUT@', '@OUTPUT@', meson.project_source_root(), topic_words])
 # All but main(), which the top builds, so that the program is build/cairn.
 cli_lib = static_library('cli', installed_only, topics, files(
-  'automaton.c', 'graph.c',
+  'automaton.c', 'expand.c', 'graph.c',
   'check/batch.c', 'check/check.c', 'check/child.c',
   'check/mpi_launch.c', 'check/remote.c', 'check/serve.c', 'check/side_by_side.c',
   'check/sizes.c', 'check/test_comments.c',

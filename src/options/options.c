@@ -24,6 +24,7 @@
 #define IN_TRAIL     (1u << COMMAND_TRAIL)
 #define IN_INFO      (1u << COMMAND_INFO)
 #define IN_GRAPH     (1u << COMMAND_GRAPH)
+#define IN_EXPAND    (1u << COMMAND_EXPAND)
 #define IN_AUTOMATON (1u << COMMAND_AUTOMATON)
 #define IN_BENCH     (1u << COMMAND_BENCH)
 #define RARE         OPTIONS_RARE

@@ -1,4 +1,4 @@
 lang_sources += files('language.c', 'mutate.c', 'promela.c')
-foreach room : ['flow', 'index', 'lower', 'parse', 'text']
+foreach room : ['expand', 'flow', 'index', 'lower', 'parse', 'text']
   subdir(room)
 endforeach

@@ -19,6 +19,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import collisions
 import dve
+import forms
 import idioms
 import positions
 import promela
@@ -26,7 +27,7 @@ from searches import Failure, Searches, Unusable
 
 FAMILIES = {"collisions": collisions.derive, "promela": promela.general, "replicated-promela": promela.replicated,
             "dve": dve.general, "replicated-dve": dve.replicated, "positions": positions.reference,
-            "idioms": idioms.derive}
+            "idioms": idioms.derive, "forms": forms.derive}
 RARE = ["positions", "replicated-dve", "promela", "positions", "replicated-dve", "dve", "positions", "replicated-dve"]
 TURNS = [name for rare in RARE for name in ["collisions", "collisions", "replicated-promela"] * 2 + [rare]]
 TURNS += ["idioms"] * 4
@@ -98,7 +99,7 @@ def trials(r, family, model):
     """Most small models get only the one or two searches that are most likely to show a fault."""
     if family == "idioms":
         return idiom_trials(r, model)
-    if family in ("promela", "dve") or r.random() < THOROUGH:
+    if family in ("promela", "dve", "forms") or r.random() < THOROUGH:
         return [*safety_trials(r, model), *verdict_trials(r, model)]
     if not model.is_replicated:
         strategy = r.choice(STRATEGIES + ["por:stubborn"] * 10 * (":: skip :: skip" in model.text))

@@ -1,0 +1,41 @@
+/* expand.c - `cairn expand`: prints a model as plain Promela. */
+#include "cli/command.h"
+
+#include "base/exit_status.h"
+#include "driver/load/loader.h"
+#include "lang/promela/expand/expand.h"
+#include "lang/promela/lower/lower.h"
+
+#include <string.h>
+
+static bool print(struct loaded *l) {
+  jmp_buf at;
+  if (setjmp(at) != 0)
+    return loaded_exhausted(l);
+  arena_guard(l->arena, &at);
+  struct diag *diag = diag_open(l->arena);
+  const char *text = expand_model(lower_of(l->model)->model, diag);
+  arena_guard(l->arena, NULL);
+  loaded_print_diag(l, diag);
+  if (text == NULL)
+    l->status = EXIT_INVALID;
+  else
+    fputs(text, stdout);
+  return text != NULL;
+}
+
+static bool check_language(struct loaded *l, const struct language *language) {
+  return language == NULL || strcmp(language->name, "promela") == 0 ||
+         loaded_fail(l, EXIT_INVALID, "%s: only Promela models can be expanded", l->path);
+}
+
+/* Embedded C is only copied, so it needs no permission. A model written in C would run when it
+ * is loaded, so the file's extension is checked first. */
+int command_expand(const struct options *o) {
+  struct loaded l;
+  bool ok = loaded_start(&l, o) && check_language(&l, language_of_file(o->operand[0]));
+  l.how.allow_c = ok && language_of_file(o->operand[0]) != NULL;
+  ok = ok && loaded_parse(&l, NULL, 0) && check_language(&l, l.language) && print(&l);
+  loaded_close(&l);
+  return ok ? 0 : l.status;
+}

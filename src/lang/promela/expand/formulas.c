@@ -1,0 +1,133 @@
+/* formulas.c - ltl blocks. See writer.h.
+ *
+ * Spin reprints a formula and parses it again, with a short buffer and without conditional
+ * expressions or X. Its translation is also slow beyond a few temporal operators. Such a
+ * formula is translated here, and becomes a never claim of the same name.
+ */
+#include "lang/ltl/format.h"
+#include "lang/ltl/stutter.h"
+#include "lang/ltl/translate.h"
+#include "lang/promela/expand/writer.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* Spin's buffer has 2,048 bytes, and its copy has up to 6 more for each node. */
+enum { MAX_LENGTH = 2000, BYTES_PER_NODE = 6, MAX_TEMPORAL = 6 };
+
+static const struct {
+  const char *sign;
+  enum ltl_op op;
+} operators[] = {[PROMELA_NOT] = {"!", LTL_NOT},
+                 [PROMELA_AND] = {"&&", LTL_AND},
+                 [PROMELA_OR] = {"||", LTL_OR},
+                 [PROMELA_ALWAYS] = {"[]", LTL_ALWAYS},
+                 [PROMELA_EVENTUALLY] = {"<>", LTL_EVENTUALLY},
+                 [PROMELA_NEXT] = {"X", LTL_NEXT},
+                 [PROMELA_UNTIL] = {"U", LTL_UNTIL},
+                 [PROMELA_WEAK_UNTIL] = {"W", LTL_WEAK_UNTIL},
+                 [PROMELA_RELEASE] = {"V", LTL_RELEASE},
+                 [PROMELA_IMPLIES] = {"->", LTL_IMPLIES},
+                 [PROMELA_EQUIVALENT] = {"<->", LTL_EQUIVALENT}};
+
+struct formula {
+  struct expand_writer *w;
+  const char *atom[LTL_ATOMS];
+  uint32_t n_atoms, n_temporal;
+  bool has_too_many;
+};
+
+/* The node has its text in parentheses. */
+static const struct ltl_node *node_of(struct formula *f, const struct promela_expr *e) {
+  struct expand_writer *w = f->w;
+  struct ltl_node *node;
+  if (!promela_is_temporal(e)) {
+    node = ltl_node_make(w->arena, LTL_ATOM, NULL, NULL, e->span);
+    node->text = EXPAND_TEXT(w, "(%s)", expand_condition(w, e));
+    while (node->atom < f->n_atoms && strcmp(f->atom[node->atom], node->text) != 0)
+      node->atom++;
+    f->has_too_many |= node->atom == LTL_ATOMS;
+    if (node->atom == f->n_atoms && node->atom < LTL_ATOMS)
+      f->atom[f->n_atoms++] = node->text;
+    return node;
+  }
+  const char *sign = operators[e->kind].sign;
+  const struct ltl_node *a = node_of(f, e->a), *b = e->b == NULL ? NULL : node_of(f, e->b);
+  node = ltl_node_make(w->arena, operators[e->kind].op, a, b, e->span);
+  node->text = b == NULL ? EXPAND_TEXT(w, "(%s %s)", sign, a->text)
+                         : EXPAND_TEXT(w, "(%s %s %s)", a->text, sign, b->text);
+  f->n_temporal += e->kind >= PROMELA_ALWAYS && e->kind <= PROMELA_RELEASE;
+  w->needs_claim |= e->kind == PROMELA_NEXT;
+  return node;
+}
+
+/* The claim after its first line. */
+static const char *claim_text(struct expand_writer *w, const struct format_automaton *a) {
+  char *text = NULL;
+  size_t length = 0;
+  FILE *file = open_memstream(&text, &length);
+  if (file == NULL)
+    arena_fail(w->arena);
+  format_never(file, a);
+  const bool is_complete = fclose(file) == 0;
+  arena_at_close(w->arena, free, text);
+  if (!is_complete)
+    arena_fail(w->arena);
+  const size_t head = strcspn(text, "\n");
+  return arena_text(w->arena, text + head, length - head - 1);
+}
+
+/* The propositions become macros. False if the automaton would be too large. */
+static bool write_claim(struct formula *f, const struct promela_formula *formula,
+                        const struct ltl_node *root) {
+  struct expand_writer *w = f->w;
+  const struct translate_options how = {true, TRANSLATE_ALL, TRANSLATE_STATES};
+  const char *why, *macro[LTL_ATOMS];
+  const struct buchi *buchi = f->has_too_many || root->height > LTL_HEIGHT
+                                  ? NULL
+                                  : translate(w->arena, root, &how, &why);
+  if (buchi == NULL)
+    return false;
+  for (uint32_t i = 0; i < f->n_atoms; i++) {
+    macro[i] = expand_fresh(w, EXPAND_TEXT(w, "%s_p%u", formula->name, i));
+    if (strchr(f->atom[i], '\n') != NULL)
+      macro[i] = f->atom[i];
+    else
+      expand_line(w, "#define %s %s", macro[i], f->atom[i]);
+  }
+  expand_line(w, "never %s { /* the violations of the formula%s */", formula->name,
+              stutter_is_obvious(root) ? "" : "; compile with -DNOREDUCE");
+  if (w->ready != NULL)
+    expand_put(w, EXPAND_TEXT(w, "\n  !%s;", w->ready));
+  expand_put(
+      w,
+      claim_text(w, &(struct format_automaton){
+                        .buchi = buchi, .formula = "", .n_atoms = f->n_atoms, .atom = macro}));
+  return true;
+}
+
+static void write_formula(struct expand_writer *w, const struct promela_formula *formula) {
+  struct formula f = {.w = w};
+  const uint64_t before = w->n_nodes;
+  w->needs_claim = false;
+  const struct ltl_node *root = node_of(&f, formula->formula);
+  const char *text = w->ready == NULL
+                         ? root->text
+                         : EXPAND_TEXT(w, "(!%s U (%s && %s))", w->ready, w->ready, root->text);
+  const bool is_readable =
+      !w->needs_claim && strlen(text) + BYTES_PER_NODE * (w->n_nodes - before) <= MAX_LENGTH;
+  expand_put(w, "\n");
+  if ((!is_readable || f.n_temporal > MAX_TEMPORAL) && write_claim(&f, formula, root))
+    return;
+  if (!is_readable)
+    expand_refuse(w, formula->span,
+                  "this formula: Spin cannot read it, and its claim is too large",
+                  "split it into several formulas");
+  expand_line(w, "ltl %s { %.*s }", formula->name, (int)strlen(text) - 2, text + 1);
+}
+
+void expand_formulas(struct expand_writer *w) {
+  w->in_formula = true;
+  for (uint32_t i = 0; i < w->model->formulas.n; i++)
+    write_formula(w, w->model->formulas.at[i]);
+}
