@@ -46,17 +46,33 @@ static bool is_temporal(const struct ltl_node *f) {
 
 /* ---- formulas ---- */
 
+/* The copies of a condition count as one, which has a value if one of them has. */
+static void add_condition(struct walk *w, struct condition c) {
+  const struct span span = c.node->span;
+  for (uint32_t i = 0; c.node->is_copy && i < w->found.n; i++) {
+    struct condition *first = &w->found.at[i];
+    const struct span other = first->node->span;
+    if (first->value == c.value && span_contains(span, other) && span_contains(other, span)) {
+      struct ltl_node *any =
+          ltl_node_make(w->arena, c.value ? LTL_OR : LTL_AND, first->node, c.node, span);
+      any->text = first->node->text;
+      first->node = any;
+      return;
+    }
+  }
+  *ARENA_PUSH(w->arena, &w->found) = c;
+}
+
 /* Lists the condition with the values that it should take. A chain such as a && b && c counts
  * as one condition with three parts. */
 static void note_condition(struct walk *w, const struct ltl_node *f, struct context c) {
   const bool is_chain = f->op == c.parent && (f->op == LTL_AND || f->op == LTL_OR);
-  if (f->op == LTL_TRUE || f->op == LTL_FALSE || is_chain || is_temporal(f))
+  if (f->op == LTL_TRUE || f->op == LTL_FALSE || is_chain || f->is_joint || is_temporal(f))
     return;
   if (c.role != REQUIRED || c.in_premise || c.is_both)
-    *ARENA_PUSH(w->arena, &w->found) =
-        (struct condition){f, true, c.is_premise && c.is_negated};
+    add_condition(w, (struct condition){f, true, c.is_premise && c.is_negated});
   if (c.role == DECISIVE && !c.is_negated && !c.is_both)
-    *ARENA_PUSH(w->arena, &w->found) = (struct condition){f, false, c.is_premise};
+    add_condition(w, (struct condition){f, false, c.is_premise});
 }
 
 static void visit(struct walk *, const struct ltl_node *, struct context);

@@ -128,6 +128,11 @@ struct language {
   /* Like `read`, for a proposition of a formula or an automaton. NULL: use `read`. */
   struct ir_expr *(*read_atom)(struct ir_model *, struct diag *, const struct source *);
 
+  /* Adds the claims of a formula that only this language can parse, or reports its errors. False
+   * if it is no such formula. May be NULL. */
+  bool (*add_formula)(struct ir_model *, struct diag *, const struct source *, const char *name,
+                      enum premises_use);
+
   /* The text with the model's macros expanded, or NULL if that fails. May be NULL itself. */
   const struct source *(*expand)(struct ir_model *, const struct source *);
 

@@ -9,7 +9,7 @@ enum symbol_kind {
   SYMBOL_FIELD,
   SYMBOL_CONSTANT,
   SYMBOL_LABEL,
-  SYMBOL_PARAMETER, /* a parameter of a macro or an inline */
+  SYMBOL_PARAMETER, /* of a macro, an inline or a `let`; or the name of a binder */
   SYMBOL_TYPE,
   SYMBOL_PROCESS,
   SYMBOL_INLINE,

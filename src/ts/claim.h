@@ -61,6 +61,7 @@ struct claim_condition {
   uint32_t subject;    /* the index of that property's claim; TS_NONE: safety */
 };
 
+struct arena;
 struct budget;
 struct ltl_node;
 
@@ -84,6 +85,14 @@ struct claim_whole {
   /* Sets the formula's value at each position. False if memory ran out. */
   bool (*evaluate)(const struct ltl_node *, const struct claim_lasso *, struct budget *,
                    bool *holds);
+};
+
+/* A formula in which a quantifier encloses temporal operators. */
+struct claim_copies {
+  struct claim_whole whole;
+  /* The values for which it fails on a lasso, such as "c = 3". NULL if no one choice is to
+   * blame. */
+  const char *(*failing)(const struct ltl_node *, const struct claim_lasso *, struct arena *);
 };
 
 struct claim {
@@ -133,6 +142,7 @@ struct claim {
   const struct claim *premise;
   uint32_t n_premises, n_pairs;
   const struct claim_whole *whole; /* NULL without premises */
+  const struct claim_copies *copies; /* for reports; may be NULL */
   /* Of a premise: it was written as an assumption, and not as an alternative of the conclusion,
    * like `<> [] p` in `<> [] p || c`. Searches need all premises; reports and vacuity only
    * these. */

@@ -117,6 +117,9 @@ static bool is_listed(const struct waiting *w, const struct ts_blocked *blocked)
 }
 
 static void add_edge(struct waiting *w, const struct ir_edge *edge) {
+  if (ir_is_later_place(edge->operation) ||
+      (edge->instances != NULL && evaluate(&w->e, edge->instances).value == 0))
+    return;
   struct wait wait = false_condition(w, edge);
   const bool is_guard = *wait.reason != '\0';
   if (!is_guard)
@@ -241,6 +244,7 @@ static void reads(const struct ts_explain *x, bool is_property, uint32_t i,
   const struct ir_expr *condition =
       (is_property ? e.model->property : e.model->atoms.at)[i].condition;
   const char *values = reason_named_values(arena, &e, condition, "=");
+  e.reads = NULL;
   if (*values != '\0' && evaluate_failing(&e, condition) == NULL)
     ts_reads_add_values(out, values, arena);
 }

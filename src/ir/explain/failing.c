@@ -40,7 +40,9 @@ static const char *values_or_null(struct replay *r, const struct ir_expr *x) {
 /* Explains why an effect fails, or returns NULL if it is not known to. */
 static const char *effect_failure(struct replay *r, const struct ir_effect *effect) {
   if (effect->kind == IR_ASSERT && is_at_fault(r, effect->span)) {
-    const struct ir_value value = evaluate(&r->e, effect->value);
+    struct evaluation unnoted = r->e;
+    unnoted.reads = NULL; /* the list of values notes the reads that matter */
+    const struct ir_value value = evaluate(&unnoted, effect->value);
     if (value.known && value.value == 0)
       return values_or_null(r, effect->value);
   }

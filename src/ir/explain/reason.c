@@ -11,6 +11,7 @@
 
 #define REASON_WIDTH 160u /* bytes of the text of one condition */
 #define REASON_MAX   8u   /* values that are listed */
+#define REASON_FORMS 8u   /* quantifiers and calls of `let` that are listed */
 
 const char *reason_text(struct arena *arena, const struct evaluation *e,
                         const struct ir_expr *x) {
@@ -43,9 +44,16 @@ struct value_list {
   const char *verb; /* as in reason_named_values(); NULL for reason_values() */
   bool is_in_index; /* the terms being added only select an element */
   const char *text;
-  uint32_t n;
+  const char *separator; /* before the next entry, unless the text is empty; NULL: a comma */
+  uint32_t n, n_forms;
   const char *name[REASON_MAX];
 };
+
+static void add_entry(struct value_list *v, const char *entry) {
+  const char *separator = *v->text == '\0' ? "" : v->separator != NULL ? v->separator : ", ";
+  v->text = arena_printf(v->arena, "%s%s%s", v->text, separator, entry);
+  v->separator = NULL;
+}
 
 /* True for the terms that are listed with their values: variables, and queries of the state
  * such as len() or _pid. */
@@ -122,8 +130,7 @@ static void add_value(struct value_list *v, const struct ir_expr *x) {
     if (strcmp(v->name[i], name) == 0)
       return;
   v->name[v->n] = name;
-  v->text = arena_printf(v->arena, "%s%s%s %s %s", v->text, v->n > 0 ? ", " : "", name,
-                         is_for_people ? v->verb : "=", shown);
+  add_entry(v, arena_printf(v->arena, "%s %s %s", name, is_for_people ? v->verb : "=", shown));
   v->n++;
 }
 
@@ -154,12 +161,77 @@ static void add_operands(struct value_list *v, const struct ir_expr *x) {
   }
 }
 
-static void add_values(struct value_list *v, const struct ir_expr *x) {
-  if (x == NULL)
-    return;
+static void add_plain(struct value_list *v, const struct ir_expr *x) {
   if (is_named(x))
     add_value(v, x);
   add_operands(v, x);
+}
+
+/* Evaluates without noting what is read. */
+static struct ir_value peek(const struct value_list *v, const struct ir_expr *x) {
+  struct evaluation e = *v->e;
+  e.reads = NULL;
+  return evaluate(&e, x);
+}
+
+static void add_form(struct value_list *, const struct ir_form *);
+
+/* Adds the copies that have made the result: the first that fails a `forall` or satisfies an
+ * `exists`, or all that a `count` counts. False if there is none. */
+static bool add_copies(struct value_list *v, const struct ir_form *form) {
+  static const char *const verb[] = {[IR_FORALL] = "forall fails",
+                                     [IR_EXISTS] = "exists holds",
+                                     [IR_COUNT_OF] = "count holds"};
+  bool is_found = false;
+  for (uint32_t i = 0; i < form->copies.n && (!is_found || form->kind == IR_COUNT_OF); i++) {
+    const struct ir_form *copy = form->copies.at[i];
+    const struct ir_value value = peek(v, copy->value);
+    if (!value.known || (value.value != 0) == (form->kind == IR_FORALL))
+      continue;
+    is_found = true;
+    if (v->n_forms++ < REASON_FORMS) {
+      v->separator = v->separator != NULL ? v->separator : "; ";
+      add_entry(v, arena_printf(v->arena, "%s for %s", verb[form->kind], copy->text));
+      v->separator = ": ";
+    }
+    add_form(v, copy);
+    v->separator = "; ";
+  }
+  return is_found;
+}
+
+static void add_call(struct value_list *v, const struct ir_form *form) {
+  const struct ir_value value = peek(v, form->value);
+  const struct ir_range range = ir_range(form->value);
+  const char *entry = arena_printf(
+      v->arena, "%s is %s", form->text,
+      range.low < 0 || range.high > 1 ? reason_value(v->arena, v->e, form->value, value.value)
+      : value.value != 0              ? "true"
+                                      : "false");
+  if (value.known && form->value->kind != IR_CONST && strstr(v->text, entry) == NULL &&
+      v->n_forms++ < REASON_FORMS)
+    add_entry(v, entry);
+}
+
+static void add_form(struct value_list *v, const struct ir_form *form) {
+  if (form->kind == IR_LET)
+    add_call(v, form);
+  if (form->kind <= IR_COUNT_OF && add_copies(v, form))
+    return;
+  if (form->inner != NULL)
+    add_form(v, form->inner);
+  else
+    add_plain(v, form->value);
+}
+
+static void add_values(struct value_list *v, const struct ir_expr *x) {
+  if (x == NULL)
+    return;
+  const struct ir_form *form = x->is_form ? ir_form_of(&v->e->model->forms, x) : NULL;
+  if (form != NULL)
+    add_form(v, form);
+  else
+    add_plain(v, x);
 }
 
 const char *reason_named_values(struct arena *arena, const struct evaluation *e,
@@ -183,7 +255,7 @@ static bool is_constant(const struct ir_expr *x) {
 static const char *operands_of(struct arena *arena, const struct evaluation *e,
                                const struct ir_expr *x) {
   struct value_list v = {.arena = arena, .e = e, .text = ""};
-  add_operands(&v, x);
+  (x->is_form ? add_values : add_operands)(&v, x);
   return v.text;
 }
 
@@ -218,6 +290,8 @@ static const char *with_values(struct arena *arena, const char *text, const char
 
 static const char *explain_conjunct(struct arena *arena, const struct evaluation *e,
                                     const struct ir_expr *x) {
+  if (x->is_form)
+    return with_values(arena, reason_text(arena, e, x), reason_values(arena, e, x));
   if (x->term == IR_TERM_NEMPTY) /* which says what the length is */
     return arena_printf(arena, "%s, is 0%s", reason_text(arena, e, x),
                         parts(arena, e, ir_term_base(x)));
@@ -238,7 +312,7 @@ static const char *explain_conjunct(struct arena *arena, const struct evaluation
  * out. */
 const char *reason_condition(struct arena *arena, const struct evaluation *e,
                              const struct ir_expr *x) {
-  if (x->kind != IR_AND || x->term != IR_NO_TERM)
+  if (x->kind != IR_AND || x->term != IR_NO_TERM || x->is_form)
     return explain_conjunct(arena, e, x);
   const struct ir_value a = evaluate(e, x->a), b = evaluate(e, x->b);
   const bool first = !a.known || a.value == 0, second = !b.known || b.value == 0;

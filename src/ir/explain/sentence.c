@@ -56,6 +56,16 @@ static const char *clause(const struct speaker *s, const struct ir_expr *x, bool
                       result ? "true" : "false", *values == '\0' ? "" : ": ", values);
 }
 
+/* The values begin with the result of a `let`, or with the copy that decides a quantifier. */
+static const char *form_clause(const struct speaker *s, const struct ir_expr *x, bool result) {
+  const struct ir_form *form = ir_form_of(&s->e->model->forms, x);
+  const char *values = reason_named_values(s->arena, s->e, x, "is");
+  if (form != NULL && form->kind == IR_LET && x->kind != IR_CONST)
+    return values;
+  return arena_printf(s->arena, "%s is %s%s%s", reason_text(s->arena, s->e, x),
+                      result ? "true" : "false", *values == '\0' ? "" : ": ", values);
+}
+
 static bool is_known_as(const struct speaker *s, const struct ir_expr *x, bool result) {
   const struct ir_value value = evaluate(s->e, x);
   return value.known && (value.value != 0) == result;
@@ -63,6 +73,8 @@ static bool is_known_as(const struct speaker *s, const struct ir_expr *x, bool r
 
 /* Explains why `x` has this result. */
 static const char *explain(const struct speaker *s, const struct ir_expr *x, bool result) {
+  if (x->is_form)
+    return form_clause(s, x, result);
   if (x->term != IR_NO_TERM || (x->kind != IR_NOT && x->kind != IR_AND && x->kind != IR_OR))
     return clause(s, x, result);
   if (x->kind == IR_NOT)

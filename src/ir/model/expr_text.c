@@ -26,12 +26,14 @@ static void put(struct writer *w, const char *text) {
 static void put_expr(struct writer *w, const struct ir_expr *e, int outer);
 
 static bool has_argument(const struct ir_expr *e) {
-  return e != NULL && (e->is_argument || has_argument(e->a) || has_argument(e->b) ||
+  return e != NULL && !e->is_form && (e->is_argument || has_argument(e->a) || has_argument(e->b) ||
                        has_argument(ir_third(e)));
 }
 
 /* True if its span would not show it. A constant may keep the name of its macro. */
 static bool is_misquoted(const struct ir_expr *e) {
+  if (e != NULL && e->is_form)
+    return e->is_argument;
   e = ir_as_written(e);
   if (e == NULL)
     return false;
@@ -271,6 +273,11 @@ static void put_special(struct writer *w, const struct ir_expr *e) {
 static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   if (w->n >= TEXT_MAX)
     return;
+  if (e->is_form) {
+    const struct ir_form *form = w->model == NULL ? NULL : ir_form_of(&w->model->forms, e);
+    put(w, form != NULL ? form->text : source_squeeze(w->arena, e->span, TEXT_MAX / 4));
+    return;
+  }
   e = ir_as_written(e);
   if (w->model != NULL && e->term != IR_NO_TERM) {
     put_term(w, e);

@@ -70,3 +70,52 @@ bool ltl_on_lasso(const struct ltl_node *f, const struct claim_lasso *lasso,
   budget_free(budget, BUDGET_OTHER, second, lasso->n * sizeof *second);
   return fine;
 }
+
+/* ---- the copy that fails ---- */
+
+struct blame {
+  const struct claim_lasso *lasso;
+  struct arena *arena;
+  bool *holds; /* scratch */
+};
+
+/* The first position from `at` on, or with `is_now` that alone, where the formula has this
+ * value. TS_NONE if there is none. */
+static uint32_t find_value(const struct blame *b, const struct ltl_node *f, bool value,
+                           uint32_t at, bool is_now) {
+  if (!ltl_on_lasso(f, b->lasso, arena_budget(b->arena), b->holds))
+    arena_fail(b->arena);
+  for (uint32_t n = 0; n < (is_now ? 1 : b->lasso->n); n++) {
+    if (b->holds[at] == value)
+      return at;
+    at = at + 1 < b->lasso->n ? at + 1 : b->lasso->start;
+  }
+  return TS_NONE;
+}
+
+/* Descends to the operand that alone gives the formula its value at this position, as long as
+ * there is one, and collects the values of the copies on the way. */
+const char *ltl_failing_values(const struct ltl_node *f, const struct claim_lasso *lasso,
+                               struct arena *arena) {
+  const struct blame b = {lasso, arena, ARENA_ARRAY(arena, lasso->n, bool)};
+  const char *text = NULL;
+  bool value = false;
+  for (uint32_t at = find_value(&b, f, value, 0, true); at != TS_NONE;) {
+    if (f->values != NULL)
+      text = text == NULL ? f->values : arena_printf(arena, "%s, %s", text, f->values);
+    if (f->op == LTL_NOT) {
+      value = !value;
+      f = f->a;
+    } else if (f->op == (value ? LTL_OR : LTL_AND)) {
+      f = find_value(&b, f->a, value, at, true) != TS_NONE ? f->a : f->b;
+    } else if (f->op == (value ? LTL_EVENTUALLY : LTL_ALWAYS)) {
+      f = f->a;
+      at = find_value(&b, f, value, at, false);
+    } else if (f->op == LTL_IMPLIES && !value) {
+      f = f->b;
+    } else {
+      break;
+    }
+  }
+  return text;
+}

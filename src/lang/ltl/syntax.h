@@ -51,6 +51,9 @@ struct ltl_node {
    * not group from left to right */
   bool is_regrouped;
   bool is_braced; /* an atom in braces, which its span includes */
+  bool is_joint;  /* it joins the copies that a quantifier has made, and has no text */
+  bool is_copy;   /* it lies within such a copy, and shares its span with the others */
+  const char *values; /* of the root of a copy: "c = 3"; otherwise NULL */
   const struct ltl_node *a, *b;
   struct span span;
   const char *text; /* for reports, if the span does not show it; or NULL */

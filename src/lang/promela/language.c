@@ -78,6 +78,11 @@ static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
   struct promela_expr *tree = promela_read_condition(l->model, diag, source);
   if (tree == NULL || diag_errors(diag) > errors)
     return NULL;
+  if (promela_is_temporal(tree)) {
+    diag_error(diag, tree->span, "this must be a condition on one state");
+    diag_hint(diag, "give a formula with temporal operators to --ltl");
+    return NULL;
+  }
   lower_mark_idle(tree, false);
   struct ir_expr *value = lower_expr(l, tree);
   lower_unhide(l, value);
@@ -95,6 +100,28 @@ static struct ir_expr *read_atom(struct ir_model *model, struct diag *diag,
   struct ir_expr *value = read_expr(model, diag, source);
   l->in_claim = false;
   return value;
+}
+
+/* The parser that all languages share knows no quantifiers. */
+static bool add_formula(struct ir_model *model, struct diag *diag, const struct source *source,
+                        const char *name, enum premises_use premises) {
+  struct promela_lower *l = lower_of(model);
+  const uint32_t first = model->atoms.n;
+  if (!promela_has_forms(l->model, source))
+    return false;
+  struct promela_expr *tree = promela_read_condition(l->model, diag, source);
+  if (tree == NULL)
+    return true;
+  lower_mark_idle(tree, false);
+  l->in_claim = true;
+  lower_requested_formula(l, tree, name, premises);
+  l->in_claim = false;
+  for (uint32_t i = first; i < model->atoms.n; i++)
+    lower_unhide(l, model->atoms.at[i].condition);
+  lower_check_pids(l);
+  lower_resolve_c(l);
+  lower_features(l);
+  return true;
 }
 
 static const struct source *expand(struct ir_model *model, const struct source *source) {
@@ -120,6 +147,7 @@ const struct language language_promela = {
     .recognises = recognises,
     .read = read_expr,
     .read_atom = read_atom,
+    .add_formula = add_formula,
     .expand = expand,
     .finish = finish,
     .index = promela_index,

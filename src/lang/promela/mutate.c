@@ -15,7 +15,7 @@ struct lister {
   bool *is_analysed; /* by token: in a print, an inline's call, or a statement with listed
                         operators */
   bool is_property, is_init, is_incidental;
-  bool only_prints;
+  bool only_prints, is_let;
   const struct promela_stmt *atomic; /* the outermost atomic or d_step, or NULL */
 };
 
@@ -35,8 +35,8 @@ static bool is_comparison(const struct promela_token *t) {
 }
 
 static int nesting_of(const struct promela_token *t) {
-  return (t->kind == PROMELA_T_LPAREN || t->kind == PROMELA_T_LBRACKET ? 1 : 0) -
-         (t->kind == PROMELA_T_RPAREN || t->kind == PROMELA_T_RBRACKET ? 1 : 0);
+  return (t->kind == PROMELA_T_LPAREN || t->kind == PROMELA_T_LBRACKET || t->kind == PROMELA_T_LBRACE ? 1 : 0) -
+         (t->kind == PROMELA_T_RPAREN || t->kind == PROMELA_T_RBRACKET || t->kind == PROMELA_T_RBRACE ? 1 : 0);
 }
 
 /* The first token of a kind outside brackets, or the end. */
@@ -101,10 +101,23 @@ static void split_brackets(struct splitter s, struct range r,
     }
 }
 
+/* The `where` of a binder outside brackets, or the end. It follows an operand, as no variable
+ * of that name can. */
+static const struct promela_token *find_where(struct range r) {
+  int depth = 0;
+  for (const struct promela_token *t = r.first; t < r.end; depth += nesting_of(t++))
+    if (depth == 0 && t > r.first && promela_token_is(t, "where") &&
+        (t[-1].kind == PROMELA_T_NAME || t[-1].kind == PROMELA_T_NUMBER || nesting_of(t - 1) < 0))
+      return t;
+  return r.end;
+}
+
 /* `direction` is how the guard changes if the range becomes weaker. */
 static void split(struct splitter s, struct range r, enum mutation_direction direction) {
   static const enum promela_token_kind loosest_first[] = {
       PROMELA_T_COMMA, PROMELA_T_ARROW, PROMELA_T_COLON, PROMELA_T_OR, PROMELA_T_AND};
+  if (find_where(r) < r.end)
+    r.first = find_where(r) + 1;
   for (size_t i = 0; i < COUNT_OF(loosest_first); i++) {
     const enum promela_token_kind kind = loosest_first[i];
     const bool is_chain = kind == PROMELA_T_OR || kind == PROMELA_T_AND;
@@ -171,6 +184,7 @@ static void add(struct lister l, struct mutation m, uint32_t first, uint32_t end
     m.is_deterministic = l.atomic->kind == PROMELA_D_STEP;
   }
   m.is_property = l.is_property;
+  m.changes_control |= l.is_let; /* no edge has its tokens, so its impact is not analysed */
   m.is_incidental |= l.is_incidental;
   *ARENA_PUSH(l.arena, l.out) = m;
 }
@@ -228,7 +242,7 @@ static bool is_assignment(const struct promela_stmt *s) {
 }
 
 static bool is_guard(struct lister l, const struct promela_stmt *s) {
-  return s->kind == PROMELA_EXPR && s->a->kind != PROMELA_CONST && !has(l, s, PROMELA_T_RUN);
+  return s->kind == PROMELA_EXPR && s->a->kind != PROMELA_CONST && !s->is_generated && !has(l, s, PROMELA_T_RUN);
 }
 
 static struct mutation removal_of(struct span span, bool separates) {
@@ -288,7 +302,7 @@ static void add_split(struct lister l, const struct promela_stmt *s) {
 
 /* True for an assignment, also one in braces or an inline, and if so wanted for a guard. */
 static bool is_access(struct lister l, const struct promela_stmt *s, bool may_block) {
-  while (s->kind >= PROMELA_ATOMIC && s->kind <= PROMELA_BLOCK && s->body->n == 1 &&
+  while (s->kind >= PROMELA_ATOMIC && s->kind <= PROMELA_BLOCK && s->body->n == 1 && !s->is_generated &&
          s->body->at[0]->labels.n == 0)
     s = s->body->at[0];
   return is_assignment(s) || (may_block && is_guard(l, s));
@@ -385,7 +399,7 @@ static void add_calls(struct lister l, const struct promela_sequence *q, uint32_
     return;
   for (uint32_t k = i; k < q->n && k < i + MAX_STATEMENTS; k++) {
     const struct promela_stmt *s = q->at[k];
-    if (s->kind == PROMELA_DECLARE || s->kind == PROMELA_EXCLUSIVE || s->is_implied ||
+    if (s->kind == PROMELA_DECLARE || s->kind == PROMELA_EXCLUSIVE || s->is_implied || s->is_generated ||
         (k > i && s->labels.n > 0))
       return;
     l.is_property |= has_property[k];
@@ -415,6 +429,8 @@ static bool list_statement(struct lister l, const struct promela_stmt *s) {
   for (uint32_t i = 0; i < s->options.n; i++)
     has_property |= list_sequence(inner, s->options.at[i], true);
   has_property |= s->kind == PROMELA_ASSERT;
+  if (s->is_generated)
+    return has_property;
   if (inner.atomic == s &&
       !(l.is_init && has(l, s, PROMELA_T_RUN))) /* which sets the system up */
     add_split(inner, s);
@@ -478,6 +494,27 @@ static void list_incidental(struct lister l, uint32_t n_tokens) {
       add_operators(l, i, i + 1, NULL, false);
 }
 
+static bool names_let(const struct promela_model *m, const struct promela_tokens *tokens) {
+  for (uint32_t i = 0; i < tokens->n; i++)
+    for (uint32_t k = 0; k < m->lets.n; k++)
+      if (promela_token_is(&tokens->at[i], m->lets.at[k]->name))
+        return true;
+  return false;
+}
+
+/* If the command line calls a `let`, any of them may be part of a property. */
+static void list_lets(struct lister l, const struct promela_model *m,
+                      const struct promela_tokens *later) {
+  const bool is_named = names_let(m, later);
+  l.is_let = true;
+  for (uint32_t i = 0; i < m->lets.n; i++) {
+    const struct promela_let *let = m->lets.at[i];
+    l.is_property = is_named || let->is_in_property;
+    if (l.is_property || let->is_in_process)
+      add_operators(l, let->first_token, let->end_token, NULL, false);
+  }
+}
+
 void promela_mutate(const struct promela_parser *p, const struct promela_tokens *later,
                     struct mutations *out) {
   const struct promela_tokens *tokens = p->observer;
@@ -490,6 +527,7 @@ void promela_mutate(const struct promela_parser *p, const struct promela_tokens 
     l.is_init = p->model->proctypes.at[i]->kind == PROMELA_INIT;
     list_sequence(l, &p->model->proctypes.at[i]->body, false);
   }
+  list_lets(l, p->model, later);
   list_incidental(l, tokens->n);
   l.is_property = true;
   for (uint32_t i = 0; i <= p->formulas.n; i++) {

@@ -138,9 +138,30 @@ const struct source *promela_expand(struct promela_model *model, const struct so
                       : source_make(model->arena, source->name, text, (uint32_t)strlen(text));
 }
 
+/* Consumes tokens up to a quantifier or the name of a `let`. False if there is none. */
+static bool finds_form(struct promela_parser *p) {
+  enum ir_form_kind kind;
+  for (promela_stream_start(p); !promela_at(p, PROMELA_T_END); promela_advance(p))
+    if (promela_at_quantifier(p, &kind) ||
+        (promela_at(p, PROMELA_T_NAME) &&
+         promela_intern(p, p->token.text, p->token.length)->let != NULL))
+      return true;
+  return false;
+}
+
+bool promela_has_forms(struct promela_model *model, const struct source *source) {
+  struct promela_parser *p = new_parser(model->arena, diag_open(model->arena), model);
+  struct arena *tokens;
+  declare_all(p, model);
+  const bool has_forms =
+      preprocess_after(model, p->diag, model->macros, source, &p->text, &tokens) && finds_form(p);
+  arena_close(tokens);
+  return has_forms;
+}
+
 static struct promela_expr *read_condition(struct promela_model *model, struct diag *diag,
                                            const struct source *macros,
-                                           const struct source *source) {
+                                           const struct source *source, bool is_formula) {
   const uint32_t before = diag_errors(diag);
   struct promela_parser *p = new_parser(model->arena, diag, model);
   struct arena *tokens;
@@ -148,6 +169,7 @@ static struct promela_expr *read_condition(struct promela_model *model, struct d
     return NULL;
   declare_all(p, model);
   p->is_command_line = true;
+  p->in_formula = is_formula;
   promela_stream_start(p);
   struct promela_expr *e = promela_parse_condition(p);
   if (e != NULL && promela_check_value(p, e, false) && !promela_at(p, PROMELA_T_END)) {
@@ -169,11 +191,12 @@ static struct promela_expr *read_condition(struct promela_model *model, struct d
 struct promela_expr *promela_read_condition(struct promela_model *model, struct diag *diag,
                                             const struct source *source) {
   const uint32_t n_remarks = model->remarks.n, n_suspects = model->suspects.n;
+  const bool is_formula = promela_has_forms(model, source);
   const bool is_plain = model->macros == NULL ||
-                        read_condition(model, diag_open(model->arena), NULL, source) != NULL;
+                        read_condition(model, diag_open(model->arena), NULL, source, is_formula) != NULL;
   model->remarks.n = n_remarks;
   model->suspects.n = n_suspects;
-  return read_condition(model, diag, is_plain ? NULL : model->macros, source);
+  return read_condition(model, diag, is_plain ? NULL : model->macros, source, is_formula);
 }
 
 /* Parses, resolves and checks the tokens in p->text. Returns false after an error. */

@@ -18,8 +18,12 @@ struct symbols;
 struct promela_model *promela_read(struct arena *, struct diag *, const struct source *,
                                    const struct language_options *);
 
+/* True if a text of the command line has a quantifier or calls a `let`. */
+bool promela_has_forms(struct promela_model *, const struct source *);
+
 /* Parses a command-line condition, such as an invariant, over the model's globals and remote
- * references. Returns NULL after reporting an error. */
+ * references. If promela_has_forms(), it is read as a formula. Returns NULL after reporting an
+ * error. */
 struct promela_expr *promela_read_condition(struct promela_model *, struct diag *,
                                             const struct source *);
 

@@ -179,9 +179,11 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
     return false;
   if (error->kind != SEARCH_NO_ERROR)
     why->reordering = reordering_find(ts, &error->trail, budget, arena);
-  if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0)
+  if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0) {
+    why->failing = search_trail_failing(ts, &error->trail, arena);
     return explain_cycle(ts, &error->trail, budget, arena, &why->cycle) ||
-           why->reordering.rating != NULL;
+           why->reordering.rating != NULL || why->failing != NULL;
+  }
   f.removed.capacity = MAX_REMOVED;
   f.removed.at = ARENA_ARRAY(arena, MAX_REMOVED, const char *);
   f.before = arena_alloc(arena, stride);

@@ -23,6 +23,7 @@ struct why {
   const char *values;       /* the values that caused a failure, or NULL */
   const char *named_values; /* `values` for people, and the values of a claim's propositions */
   struct writers writers;   /* the steps that last wrote `values` */
+  const char *failing;      /* the values for which a formula fails on a lasso, or NULL */
   struct cycle cycle;
   struct reordering reordering;
   bool is_of_claim;   /* the run violates the claim, and not a property of the model */

@@ -9,6 +9,7 @@
 #include "search/error/walk.h"
 #include "ts/product/premises.h"
 
+#include "base/arena.h"
 #include "base/bits.h"
 
 #include <string.h>
@@ -58,9 +59,9 @@ static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
 }
 
 /* Writes the letter of each state of a lasso but the last, over all atoms of the formula. */
-static void read_letters(const struct ts *ts, const struct search_trail *trail,
-                         struct ts_batch *rows, uint64_t *letter) {
-  const struct claim_whole *whole = ts->shape->product_of->whole;
+static void read_letters(const struct ts *ts, const struct claim_whole *whole,
+                         const struct search_trail *trail, struct ts_batch *rows,
+                         uint64_t *letter) {
   struct search_walk walk;
   uint32_t fault;
   for (walk_begin(&walk, ts, trail, rows); search_walk_next(&walk) && walk.n < trail->n_events;)
@@ -82,7 +83,7 @@ static bool satisfies_formula(const struct ts *ts, const struct search_trail *tr
   bool *holds = budget_alloc(budget, BUDGET_OTHER, n * sizeof *holds), is_satisfied = false;
   if (letter != NULL && holds != NULL) {
     const struct claim_lasso lasso = {n, n - trail->n_cycle, words, letter};
-    read_letters(ts, trail, rows, letter);
+    read_letters(ts, claim->whole, trail, rows, letter);
     is_satisfied =
         claim->whole->evaluate(claim->whole->formula, &lasso, budget, holds) && holds[0];
   }
@@ -103,6 +104,25 @@ bool search_trail_cycles(const struct ts *ts, const struct search_trail *trail,
       cycles_in(ts, trail, &rows, true) && !satisfies_formula(ts, trail, &rows, budget);
   walk_close(&rows, bytes, budget);
   return cycles;
+}
+
+const char *search_trail_failing(const struct ts *ts, const struct search_trail *trail,
+                                 struct arena *arena) {
+  const struct claim *claim = ts->shape->product_of;
+  struct ts_batch rows;
+  size_t bytes;
+  if (claim == NULL || claim->copies == NULL)
+    return NULL;
+  const struct claim_whole *whole = &claim->copies->whole;
+  const uint32_t n = trail->n_events;
+  const size_t words = (whole->n_atoms + 63) / 64;
+  uint64_t *letter = ARENA_ARRAY(arena, n * words + 1, uint64_t);
+  if (!walk_open(&rows, &bytes, ts->shape, arena_budget(arena)))
+    return NULL;
+  read_letters(ts, whole, trail, &rows, letter);
+  walk_close(&rows, bytes, arena_budget(arena));
+  return claim->copies->failing(
+      whole->formula, &(struct claim_lasso){n, n - trail->n_cycle, words, letter}, arena);
 }
 
 bool worker_trail_cycles(struct worker *w, const struct search_trail *trail) {

@@ -124,13 +124,13 @@ static const char *type_name(struct arena *arena, const struct promela_type *typ
 
 static const char *declaration_of(struct arena *arena, const struct promela_variable *v) {
   const char *text = arena_printf(arena, "%s %s", type_name(arena, &v->type), v->name);
-  if (v->is_array)
-    text = arena_printf(arena, "%s[%u]", text, v->length);
+  for (uint32_t i = 0; i < v->n_dimensions; i++)
+    text = arena_printf(arena, "%s[%u]", text, v->extent[i]);
   if (v->type.base == PROMELA_UNSIGNED)
     text = arena_printf(arena, "%s : %u", text, v->type.bits);
   if (v->channel == NULL)
     return text;
-  text = arena_printf(arena, "%s = [%u] of {", text, v->channel->capacity);
+  text = arena_printf(arena, "%s = [%u] %sof {", text, v->channel->capacity, v->channel->is_unordered ? "unordered " : "");
   for (uint32_t i = 0; i < v->channel->fields.n && strlen(text) < TEXT_WIDTH; i++)
     text = arena_printf(arena, "%s%s %s", text, i > 0 ? "," : "",
                         type_name(arena, &v->channel->fields.at[i]));
@@ -203,6 +203,34 @@ static void declare_labels(struct symbol_index *x, const struct promela_label_li
   }
 }
 
+/* ---- binders and `let` ---- */
+
+static void declare_let(struct symbol_index *x, const struct promela_let *let) {
+  struct span extent = let->span;
+  const struct span last = let->body.at[let->body.n - 1].position.span;
+  extent.end = last.source == extent.source ? MAX_OF(last.end, extent.end) : extent.end;
+  const char *text = source_squeeze(x->arena, extent, TEXT_WIDTH);
+  const struct symbol *s =
+      index_declare(x, (struct symbol){.kind = SYMBOL_INLINE,
+                                       .name = let->name,
+                                       .span = written_at(x, let->name, let->span),
+                                       .extent = extent,
+                                       .declaration = arena_printf(x->arena, "let %s", text)});
+  index_declare_parameters(x, &let->parameters, s);
+}
+
+/* Its owner stands only for its scope, and is not declared. */
+static void declare_binder(struct symbol_index *x, const struct promela_declared_name *name) {
+  struct symbol *owner = ARENA_NEW(x->arena, struct symbol);
+  *owner = (struct symbol){.kind = SYMBOL_INLINE, .name = name->text, .span = name->span, .extent = name->scope};
+  index_declare(x, (struct symbol){.kind = SYMBOL_PARAMETER,
+                                   .name = name->text,
+                                   .span = written_at(x, name->text, name->span),
+                                   .declaration = name->text,
+                                   .remark = "takes each value of its range",
+                                   .owner = owner});
+}
+
 void index_declare_members(struct symbol_index *x) {
   const struct promela_model *m = x->parser->model;
   for (uint32_t i = 0; i < m->mtypes.n; i++)
@@ -210,6 +238,12 @@ void index_declare_members(struct symbol_index *x) {
   for (uint32_t i = 0; i < m->structs.n; i++)
     declare_variables(x, &m->structs.at[i]->fields);
   declare_variables(x, &m->globals);
+  for (uint32_t i = 0; i < m->lets.n; i++)
+    declare_let(x, m->lets.at[i]);
+  for (uint32_t i = 0; i < x->parser->binder_names.n; i++)
+    declare_binder(x, &x->parser->binder_names.at[i]);
+  if (m->initially != NULL)
+    declare_variables(x, &m->initially->variables);
   for (uint32_t i = 0; i < m->proctypes.n; i++) {
     declare_variables(x, &m->proctypes.at[i]->variables);
     declare_labels(x, &m->proctypes.at[i]->labels);

@@ -57,7 +57,7 @@ void index_declare_parameters(struct symbol_index *, const struct promela_tokens
                               const struct symbol *owner);
 /* The callback of promela_pp_options. */
 void index_declare_macro(void *index, const struct promela_macro *);
-/* Declares the variables, fields, constants and labels of the parsed model. */
+/* Declares the variables, fields, constants, labels, lets and binders of the parsed model. */
 void index_declare_members(struct symbol_index *);
 /* The symbol of a variable or field, or NULL if it has none. */
 const struct symbol *index_variable(const struct symbol_index *,

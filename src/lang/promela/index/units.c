@@ -143,6 +143,7 @@ static void recover(struct promela_parser *p) {
       p->frames.at[i].inline_def->is_busy = false;
   while (p->scopes.n > 1)
     promela_close_scope(p);
+  p->form.text = NULL;
   p->stopped = p->panic = p->in_sequence = false;
   p->token.text = NULL;
 }

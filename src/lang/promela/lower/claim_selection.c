@@ -133,6 +133,93 @@ static void add_as_spin(struct promela_lower *l, const struct language_options *
   add(l, &claim, why);
 }
 
+/* ---- formulas ---- */
+
+/* False, with nothing added, if the formula is too large. */
+static bool add_fitting(struct promela_lower *l, enum premises_use premises,
+                        const struct promela_formula *formula, struct claim *claim,
+                        const char **why) {
+  if (!lower_formula(l, formula, (struct lower_formula_rules){premises, false}, claim, why))
+    return false;
+  lower_split_formula(l, formula, claim);
+  add(l, claim, NULL);
+  return true;
+}
+
+/* True for `forall (…) { f }` with several copies of a temporal f, also after `[]`. */
+static bool is_divisible(const struct promela_expr *e) {
+  e = e->kind == PROMELA_ALWAYS ? e->a : e;
+  const struct promela_form *form = e->form;
+  while (form != NULL && form->kind == IR_LET)
+    form = form->inner;
+  return e->kind == PROMELA_AND && form != NULL && form->kind == IR_FORALL &&
+         form->inner == NULL && promela_is_temporal(e);
+}
+
+/* Adds the copies under `e` as the formulas NAME/1, NAME/2 and so on, which NAME selects too. */
+static void add_copies(struct promela_lower *l, const struct language_options *o,
+                       const struct promela_formula *whole, const struct promela_expr *e,
+                       uint32_t *n) {
+  if (e->form == NULL || e->form->kind != IR_COPY) {
+    add_copies(l, o, whole, e->a, n);
+    add_copies(l, o, whole, e->b, n);
+    return;
+  }
+  struct promela_expr root = whole->formula->kind == PROMELA_ALWAYS ? *whole->formula : *e;
+  if (whole->formula->kind == PROMELA_ALWAYS)
+    root.a = (struct promela_expr *)(uintptr_t)e;
+  root.span = whole->formula->span;
+  const struct promela_formula part = {.name = arena_printf(l->arena, "%s/%u", whole->name, ++*n),
+                                       .alias = whole->name,
+                                       .span = whole->span,
+                                       .formula = &root};
+  struct claim claim;
+  const char *why;
+  if (!select_claim(l, o, part.name, part.alias) || add_fitting(l, o->premises, &part, &claim, &why))
+    return;
+  ltl_claim_too_large(l->arena, &claim, why);
+  add(l, &claim, NULL);
+}
+
+static bool names_copy(const struct language_options *o, const char *name) {
+  for (uint32_t i = 0; i < o->n_claims; i++)
+    if (strncmp(o->claim[i], name, strlen(name)) == 0 && o->claim[i][strlen(name)] == '/')
+      return true;
+  return false;
+}
+
+/* A `forall` is divided only if it must be, since one search serves all its copies. */
+static void add_formula(struct promela_lower *l, const struct language_options *o,
+                        const struct promela_formula *formula) {
+  const uint32_t n_atoms = l->ir.atoms.n;
+  const struct promela_expr *e = formula->formula;
+  struct claim claim;
+  const char *why = NULL;
+  uint32_t n = 0;
+  if (!is_divisible(e) || !names_copy(o, formula->name)) {
+    if (!select_claim(l, o, formula->name, formula->alias) ||
+        add_fitting(l, o->premises, formula, &claim, &why))
+      return;
+    if (!is_divisible(e)) {
+      add_too_large(l, o, &claim, why);
+      return;
+    }
+  }
+  l->ir.atoms.n = n_atoms;
+  add_copies(l, o, formula, e->kind == PROMELA_ALWAYS ? e->a : e, &n);
+}
+
+void lower_requested_formula(struct promela_lower *l, struct promela_expr *e, const char *text,
+                             enum premises_use premises) {
+  const struct promela_formula formula = {.name = text, .formula = e};
+  const uint32_t first = l->ir.claims.n;
+  add_formula(l, &(struct language_options){.premises = premises}, &formula);
+  for (uint32_t i = first; i < l->ir.claims.n; i++) {
+    l->ir.claims.at[i].is_requested = true;
+    l->ir.claims.at[i].text = NULL;
+  }
+}
+
 /* On request, also adds the claims that find acceptance and non-progress cycles. */
 void lower_claims(struct promela_lower *l, const struct language_options *o) {
   const struct promela_model *model = l->model;
@@ -143,18 +230,8 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
   l->in_claim = true;
   l->in_omitted_claim = o->omits_claims;
   for (uint32_t i = 0; i < model->formulas.n; i++) {
-    const struct promela_formula *formula = model->formulas.at[i];
-    if (select_claim(l, o, formula->name, formula->alias)) {
-      const bool fits = lower_formula(
-          l, formula, (struct lower_formula_rules){o->premises, false}, &claim, &why);
-      if (fits) {
-        lower_split_formula(l, formula, &claim);
-        add(l, &claim, NULL);
-      } else {
-        add_too_large(l, o, &claim, why);
-      }
-    }
-    add_as_spin(l, o, formula);
+    add_formula(l, o, model->formulas.at[i]);
+    add_as_spin(l, o, model->formulas.at[i]);
   }
   for (uint32_t i = 0; i < model->proctypes.n; i++)
     if (model->proctypes.at[i]->kind == PROMELA_NEVER &&

@@ -8,6 +8,7 @@
 
 #include "lang/claim_alphabet.h"
 #include "lang/ltl/claim.h"
+#include "lang/ltl/on_lasso.h"
 #include "lang/promela/parse/expr_text.h"
 
 #include <string.h>
@@ -20,12 +21,29 @@ struct literal {
   bool is_negated;
 };
 
+/* A quantifier or the call of a `let` stays whole, so that reports can name it. */
+static bool is_negation(const struct ir_expr *e) {
+  return e->kind == IR_NOT && !e->is_form;
+}
+
+/* The outermost form of this kind that the expression stands for, or NULL. */
+static const struct promela_form *form_of(const struct promela_expr *e, bool is_copy) {
+  const struct promela_form *form = e->form;
+  while (form != NULL && (form->kind == IR_COPY) != is_copy)
+    form = form->inner;
+  return form;
+}
+
+static bool is_written_negation(const struct promela_expr *e) {
+  return e->kind == PROMELA_NOT && form_of(e, false) == NULL;
+}
+
 /* An equal atom of the claim is reused. A new one is added only if its number is below `limit`.
  */
 static struct literal literal_of(struct promela_lower *l, const char *text, struct ir_expr *e,
                                  uint32_t first, uint32_t limit) {
   bool negated = false;
-  for (; e->kind == IR_NOT; e = e->a)
+  for (; is_negation(e); e = e->a)
     negated = !negated;
   if (e->kind == IR_CONST)
     return (struct literal){TS_NONE, (e->value != 0) == negated};
@@ -59,6 +77,8 @@ static struct ir_expr *negation(struct promela_lower *l, struct ir_expr *e) {
 /* Lowers a condition without temporal operators, which may contain -> and <->. */
 static struct ir_expr *condition_of(struct promela_lower *l, const struct promela_expr *e) {
   // NOLINTNEXTLINE(clang-analyzer-core.NullDereference): a binary operator has both operands
+  if (e->is_unrolled)
+    return lower_expr(l, e);
   switch (e->kind) {
   case PROMELA_NOT:
     return negation(l, condition_of(l, e->a));
@@ -97,14 +117,14 @@ static bool is_balanced(const char *text) {
 static const char *atom_text(struct promela_lower *l, const struct promela_expr *e,
                              const struct ir_expr *condition, bool is_part) {
   bool negated = false;
-  for (; condition->kind == IR_NOT; condition = condition->a)
+  for (; is_negation(condition); condition = condition->a)
     negated = !negated;
-  for (; e->kind == PROMELA_NOT && !is_same_span(e->span, e->a->span); e = e->a)
+  for (; is_written_negation(e) && !is_same_span(e->span, e->a->span); e = e->a)
     negated = !negated;
   const char *text = source_squeeze(l->arena, e->span, 200);
   if (!is_part && !negated && e->call == NULL && *text != '\0' && is_balanced(text))
     return text;
-  for (; e->kind == PROMELA_NOT; e = e->a)
+  for (; is_written_negation(e); e = e->a)
     negated = !negated;
   text = promela_expr_text(l->arena, e);
   return negated ? arena_printf(l->arena, "!(%s)", text) : text;
@@ -120,23 +140,17 @@ bool lower_atom(struct promela_lower *l, const struct promela_expr *e, uint32_t 
 
 /* In a formula with its premises. Each new atom is compared with all before it. */
 enum { MAX_ATOMS = 4 * CLAIM_PREMISES };
+/* The conditions within quantifiers that are tested for vacuity. */
+enum { MAX_COPIED = 256 };
 
 struct formula_builder {
   struct promela_lower *l;
   uint32_t first, limit; /* the formula's first atom, and the most that it may have */
-  bool too_many, keeps_constants;
+  bool too_many, keeps_constants, has_copies;
+  const char *values; /* those of the quantifiers around the current subformula, or NULL */
+  uint32_t n_copied;  /* split(): the leaves within quantifiers */
+  bool keeps_quantifiers; /* split(): one without temporal operators is a leaf */
 };
-
-/* Whether there is a temporal operator inside. These come last in the enum, from PROMELA_ALWAYS
- * on. */
-static bool is_temporal(const struct promela_expr *e) {
-  if (e == NULL)
-    return false;
-  if (e->kind == PROMELA_NOT || e->kind == PROMELA_AND || e->kind == PROMELA_OR ||
-      e->kind == PROMELA_IMPLIES || e->kind == PROMELA_EQUIVALENT)
-    return is_temporal(e->a) || is_temporal(e->b);
-  return e->kind >= PROMELA_ALWAYS;
-}
 
 static enum ltl_op operator_of(enum promela_expr_kind kind) {
   switch (kind) {
@@ -168,7 +182,7 @@ static enum ltl_op operator_of(enum promela_expr_kind kind) {
 /* True if the operand's span is that of a macro which also holds the operator of `parent`. The
  * text then shows no operator before the operand, or none between it and the other one. */
 static bool is_borrowed(const struct promela_expr *e, const struct promela_expr *parent) {
-  if (parent == NULL || e->span.source == NULL || e->span.source != parent->span.source)
+  if (parent == NULL || parent->is_unrolled || e->span.source == NULL || e->span.source != parent->span.source)
     return false;
   const struct span own = e->span, around = parent->span;
   if (is_same_span(own, around))
@@ -185,6 +199,8 @@ static const struct ltl_node *atom_of(struct formula_builder *r, const struct pr
   struct arena *arena = r->l->arena;
   struct ir_expr *condition = condition_of(r->l, e);
   const char *text = atom_text(r->l, e, condition, is_borrowed(e, parent));
+  if (r->values != NULL)
+    text = arena_printf(arena, "%s with %s", source_bare(arena, text), r->values);
   if (r->keeps_constants &&
       condition->kind == IR_CONST) { /* n == n or n != n, a new atom each time */
     condition = lower_new(r->l, condition->value != 0 ? IR_EQ : IR_NE, e->span);
@@ -197,17 +213,49 @@ static const struct ltl_node *atom_of(struct formula_builder *r, const struct pr
     return ltl_node_make(arena, literal.is_negated ? LTL_FALSE : LTL_TRUE, NULL, NULL, e->span);
   struct ltl_node *node = ltl_node_make(arena, LTL_ATOM, NULL, NULL, e->span);
   node->atom = literal.atom;
+  node->is_copy = e->is_unrolled;
   node->text = r->l->ir.atoms.at[r->first + node->atom].text;
   return literal.is_negated ? ltl_node_make(arena, LTL_NOT, node, NULL, e->span) : node;
 }
 
+static const char *join_values(struct arena *arena, const char *outer, const char *inner) {
+  return outer == NULL || inner == NULL ? (outer == NULL ? inner : outer)
+                                        : arena_printf(arena, "%s, %s", outer, inner);
+}
+
+/* The values of the copies that the expression is, or NULL. */
+static const char *values_of(struct arena *arena, const struct promela_expr *e) {
+  const char *values = NULL;
+  for (const struct promela_form *form = e->form; form != NULL; form = form->inner)
+    if (form->kind == IR_COPY)
+      values = join_values(arena, values, arena_printf(arena, "%s", form->text));
+  return values;
+}
+
 static const struct ltl_node *node_of(struct formula_builder *r, const struct promela_expr *e,
                                       const struct promela_expr *parent) {
-  if (!is_temporal(e))
+  if (!promela_is_temporal(e))
     return atom_of(r, e, parent);
+  const char *outer = r->values, *own = values_of(r->l->arena, e);
+  r->values = join_values(r->l->arena, outer, own);
   const struct ltl_node *a = node_of(r, e->a, e);
   const struct ltl_node *b = e->b == NULL ? NULL : node_of(r, e->b, e);
-  return ltl_node_make(r->l->arena, operator_of(e->kind), a, b, e->span);
+  struct ltl_node *node = ltl_node_make(r->l->arena, operator_of(e->kind), a, b, e->span);
+  node->values = own;
+  r->has_copies |= own != NULL;
+  r->values = outer;
+  return node;
+}
+
+/* A `let` or a `count` is one condition. So is any quantifier if there are too many copies. */
+static bool is_leaf(const struct formula_builder *r, const struct promela_expr *e) {
+  if (e->kind != PROMELA_NOT && e->kind != PROMELA_AND && e->kind != PROMELA_OR &&
+      e->kind < PROMELA_ALWAYS)
+    return true;
+  for (const struct promela_form *form = e->form; form != NULL; form = form->inner)
+    if (form->kind != IR_COPY && (form->kind > IR_EXISTS || r->keeps_quantifiers))
+      return !promela_is_temporal(e);
+  return false;
 }
 
 /* The formula with its Boolean operators too, for lang/conditions.h. Its propositions are
@@ -218,23 +266,26 @@ static const struct ltl_node *split(struct formula_builder *r, const struct prom
   struct arena *arena = r->l->arena;
   const struct ltl_node *leaf = NULL;
   struct ltl_node *node = NULL;
-  if (e->kind == PROMELA_NOT || e->kind == PROMELA_AND || e->kind == PROMELA_OR ||
-      e->kind >= PROMELA_ALWAYS) {
-    const bool tears = is_torn || (e->b != NULL && e->a->span.end > e->b->span.begin);
+  if (!is_leaf(r, e)) {
+    const bool tears =
+        is_torn || (e->b != NULL && !e->is_unrolled && e->a->span.end > e->b->span.begin);
     const struct ltl_node *a = split(r, e->a, e, tears);
     node = ltl_node_make(arena, operator_of(e->kind), a,
                          e->b == NULL ? NULL : split(r, e->b, e, tears), e->span);
   } else {
     node = ltl_node_make(arena, LTL_ATOM, NULL, NULL, e->span);
-    leaf = r->l->lists_conditions ? atom_of(r, e, parent) : NULL;
+    r->n_copied += e->is_unrolled ? 1 : 0;
+    leaf = r->l->lists_conditions && r->n_copied <= MAX_COPIED ? atom_of(r, e, parent) : NULL;
   }
+  node->is_joint = e->is_joint;
+  node->is_copy = e->is_unrolled;
   if (leaf != NULL && leaf->op == LTL_NOT)
     return leaf;
   if (leaf != NULL) {
     node->op = leaf->op;
     node->atom = leaf->atom;
   }
-  if (r->l->lists_conditions && !is_temporal(e) &&
+  if (r->l->lists_conditions && !promela_is_temporal(e) &&
       (is_torn || is_borrowed(e, parent) || !is_balanced(source_squeeze(arena, e->span, 200))))
     node->text = promela_expr_text(arena, e);
   return node;
@@ -248,7 +299,13 @@ void lower_split_formula(struct promela_lower *l, const struct promela_formula *
   if (claim->formula != NULL)
     return;
   const struct ltl_node *root = split(&builder, formula->formula, NULL, false);
-  claim->formula = builder.too_many || root->height > LTL_HEIGHT
+  if (builder.n_copied > (builder.too_many ? 0 : MAX_COPIED)) {
+    l->ir.atoms.n = builder.first;
+    builder = (struct formula_builder){
+        .l = l, .first = builder.first, .limit = LTL_ATOMS, .keeps_quantifiers = true};
+    root = split(&builder, formula->formula, NULL, false);
+  }
+  claim->formula = builder.too_many || builder.n_copied > MAX_COPIED || root->height > LTL_HEIGHT
                        ? ltl_node_make(l->arena, LTL_TRUE, NULL, NULL, root->span)
                        : root;
   if (l->lists_conditions) {
@@ -266,13 +323,14 @@ bool lower_formula(struct promela_lower *l, const struct promela_formula *formul
                                     .keeps_constants = rules.keeps_constants};
   struct premises_atoms copies;
   const struct ltl_node *root = node_of(&builder, formula->formula, NULL);
+  const uint32_t n_atoms = l->ir.atoms.n - builder.first;
   *claim = (struct claim){.name = formula->name,
                           .alias = formula->alias,
                           .description = arena_printf(l->arena, "ltl %s", formula->name),
                           .text = source_squeeze(l->arena, formula->formula->span, 200),
                           .position = ir_position(formula->span),
                           .first_atom = builder.first,
-                          .n_atoms = l->ir.atoms.n - builder.first};
+                          .n_atoms = n_atoms};
   *why = "it has too many different conditions";
   if (builder.too_many)
     return false;
@@ -283,6 +341,11 @@ bool lower_formula(struct promela_lower *l, const struct promela_formula *formul
   for (uint32_t i = 0; i < copies.n; i++) {
     const struct ir_property atom = l->ir.atoms.at[builder.first + copies.at[i]];
     ir_add_atom(&l->ir, atom.text, atom.span, atom.condition);
+  }
+  if (builder.has_copies) {
+    struct claim_copies *own = ARENA_NEW(l->arena, struct claim_copies);
+    *own = (struct claim_copies){{root, builder.first, n_atoms, ltl_on_lasso}, ltl_failing_values};
+    claim->copies = own;
   }
   return true;
 }

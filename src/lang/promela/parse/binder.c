@@ -268,6 +268,9 @@ static bool parse_ranges(struct promela_parser *p, const struct unrolling *u) {
         (promela_take(p, PROMELA_T_COMMA) ? parse_ranges(p, u) : parse_copy(p, u)) && !p->panic;
   }
   promela_pop_bound(p);
+  if (p->observe != NULL && p->n_dry > 0 && p->n_silent == 0)
+    *ARENA_PUSH(p->arena, &p->binder_names) =
+        (struct promela_declared_name){name->text, begin.span, promela_span_from(p, begin)};
   p->depth--;
   return ok;
 }
@@ -281,9 +284,9 @@ bool promela_unroll(struct promela_parser *p, const struct promela_binder *binde
   promela_advance(p);
   promela_advance(p);
   const struct promela_mark start = promela_mark(p);
-  p->n_dry++;
+  promela_begin_dry(p);
   bool ok = parse_ranges(p, &u) && diag_errors(p->diag) == n_errors;
-  p->n_dry--;
+  promela_end_dry(p);
   if (ok && p->n_dry == 0) {
     const struct promela_mark end = promela_mark(p);
     u.n_logged = p->log.n;

@@ -98,6 +98,21 @@ const char *promela_bound_values(struct promela_parser *p) {
   return text;
 }
 
+void promela_begin_dry(struct promela_parser *p) {
+  if (p->n_dry++ > 0)
+    return;
+  p->had_no_remarks = p->model->no_remarks;
+  p->had_no_suspects = p->model->no_suspects;
+  p->model->no_remarks = p->model->no_suspects = true;
+}
+
+void promela_end_dry(struct promela_parser *p) {
+  if (--p->n_dry > 0)
+    return;
+  p->model->no_remarks = p->had_no_remarks;
+  p->model->no_suspects = p->had_no_suspects;
+}
+
 bool promela_begin_form(struct promela_parser *p) {
   const bool is_outermost = p->form.text == NULL;
   if (is_outermost)

@@ -189,9 +189,11 @@ static struct promela_expr *parse_binary(struct promela_parser *p, int precedenc
       promela_advance(p);
     /* Under a binder, an operand that is never evaluated is not unrolled. */
     const bool is_skipped = p->form.text != NULL && is_decisive(op.kind, left);
-    p->n_dry += is_skipped;
+    if (is_skipped)
+      promela_begin_dry(p);
     struct promela_expr *right = parse_binary(p, op.precedence + 1);
-    p->n_dry -= is_skipped;
+    if (is_skipped)
+      promela_end_dry(p);
     if (is_skipped && right != NULL)
       right = promela_number(p, 0, promela_position_of(right));
     left = right == NULL ? NULL : new_binary(p, &op, left, right);

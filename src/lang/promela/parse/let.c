@@ -66,11 +66,13 @@ static bool check_body(struct promela_parser *p, struct promela_let *let) {
   struct promela_bound *parameter =
       ARENA_ARRAY(p->tree, let->parameters.n + 1, struct promela_bound);
   p->in_formula = true;
-  p->n_dry++;
+  promela_begin_dry(p);
   const bool has_sign = promela_expect(p, PROMELA_T_ASSIGN, "and the expression that it names");
   const uint32_t first = p->log.n;
+  let->first_token = p->n_consumed;
   const bool ok = has_sign && parse_body(p, let, parameter) != NULL;
-  p->n_dry--;
+  let->end_token = p->n_consumed;
+  promela_end_dry(p);
   p->in_formula = false;
   for (uint32_t i = first; ok && i < p->log.n; i++)
     keep_token(p, &let->body, p->log.at[i]);

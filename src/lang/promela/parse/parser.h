@@ -45,8 +45,15 @@ struct promela_let {
   const char *name;
   struct span span;
   struct promela_tokens parameters, body;
+  uint32_t first_token, end_token;    /* of the body, as in struct promela_stmt */
   bool is_checked;                    /* its definition has been read */
   bool is_in_process, is_in_property; /* where it is called */
+};
+
+/* The name of a binder as it is written, and the text in which it is visible. */
+struct promela_declared_name {
+  const char *text;
+  struct span span, scope;
 };
 
 /* A name of a binder, or a parameter of a `let`, while its scope is being read (bound.c). */
@@ -179,6 +186,11 @@ struct promela_parser {
   struct promela_bound *bound; /* the innermost bound name, or NULL */
   uint32_t n_bound_uses;
   uint32_t n_dry; /* unless 0, the text is read only to find its end and errors */
+  bool had_no_remarks, had_no_suspects; /* the model's flags outside the dry passes */
+  struct {
+    struct promela_declared_name *at;
+    uint32_t n, capacity;
+  } binder_names; /* only with an observer */
   const struct promela_let *let; /* the innermost one whose body is being read, or NULL */
   uint32_t let_depth;
   struct pair_map copied_calls; /* finds the first of the calls at one place in `first_calls` */
@@ -420,6 +432,9 @@ struct promela_expr *promela_with_form(struct promela_parser *, struct promela_e
 /* For the statement that has just been read: the values of the `any` and `each` around it that
  * it uses, or that no statement has shown yet. NULL if there are none. */
 const char *promela_bound_values(struct promela_parser *);
+/* Around a dry pass, whose placeholders must draw no remarks. Passes nest. */
+void promela_begin_dry(struct promela_parser *);
+void promela_end_dry(struct promela_parser *);
 /* Called at the word of a binder or `let`, and at its end with the first one's result. */
 bool promela_begin_form(struct promela_parser *);
 void promela_end_form(struct promela_parser *, bool is_outermost);
