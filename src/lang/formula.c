@@ -381,7 +381,8 @@ bool language_add_formula(const struct language *language, struct ir_model *mode
   const uint32_t n_errors = diag_errors(diag);
   const char *name =
       source_squeeze(model->arena, (struct span){source, 0, source->length}, FORMULA_WIDTH);
-  if (language->add_formula == NULL || !language->add_formula(model, diag, source, name, premises))
+  if (language->add_formula == NULL ||
+      !language->add_formula(model, diag, source, name, premises))
     return add_claim(language, model, diag, source, true, premises);
   model->hash = XXH3_64bits_withSeed(source->text, source->length, model->hash);
   return diag_errors(diag) == n_errors;

@@ -128,8 +128,8 @@ struct language {
   /* Like `read`, for a proposition of a formula or an automaton. NULL: use `read`. */
   struct ir_expr *(*read_atom)(struct ir_model *, struct diag *, const struct source *);
 
-  /* Adds the claims of a formula that only this language can parse, or reports its errors. False
-   * if it is no such formula. May be NULL. */
+  /* Adds the claims of a formula that only this language can parse, or reports its errors.
+   * False if it is no such formula. May be NULL. */
   bool (*add_formula)(struct ir_model *, struct diag *, const struct source *, const char *name,
                       enum premises_use);
 

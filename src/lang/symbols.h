@@ -13,6 +13,7 @@ enum symbol_kind {
   SYMBOL_TYPE,
   SYMBOL_PROCESS,
   SYMBOL_INLINE,
+  SYMBOL_LET,
   SYMBOL_MACRO,
   SYMBOL_CLAIM /* its name is the one for --claim */
 };

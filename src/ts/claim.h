@@ -141,7 +141,7 @@ struct claim {
    * automaton includes them. */
   const struct claim *premise;
   uint32_t n_premises, n_pairs;
-  const struct claim_whole *whole; /* NULL without premises */
+  const struct claim_whole *whole;   /* NULL without premises */
   const struct claim_copies *copies; /* for reports; may be NULL */
   /* Of a premise: it was written as an assumption, and not as an alternative of the conclusion,
    * like `<> [] p` in `<> [] p || c`. Searches need all premises; reports and vacuity only

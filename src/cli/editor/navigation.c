@@ -20,7 +20,8 @@ static const struct {
                [SYMBOL_CONSTANT] = {{22, 14}, {20, 12}}, [SYMBOL_LABEL] = {{20, 14}, {18, 18}},
                [SYMBOL_PARAMETER] = {{13, 13}, {6, 6}},  [SYMBOL_TYPE] = {{23, 5}, {22, 7}},
                [SYMBOL_PROCESS] = {{5, 5}, {7, 7}},      [SYMBOL_INLINE] = {{12, 12}, {3, 3}},
-               [SYMBOL_MACRO] = {{14, 14}, {21, 12}},    [SYMBOL_CLAIM] = {{7, 7}, {10, 10}}};
+               [SYMBOL_LET] = {{12, 12}, {3, 3}},        [SYMBOL_MACRO] = {{14, 14}, {21, 12}},
+               [SYMBOL_CLAIM] = {{7, 7}, {10, 10}}};
 enum { COMPLETION_KEYWORD = 14 };
 
 static bool lacks(const struct query *q, const char *capability) {

@@ -82,7 +82,8 @@ struct span mutant_quoted_span(const struct mutation *m) {
 }
 
 bool mutant_is_in(const struct mutant *m, const struct symbol *s) {
-  return (s->kind == SYMBOL_PROCESS || s->kind == SYMBOL_INLINE || s->kind == SYMBOL_MACRO) &&
+  return (s->kind == SYMBOL_PROCESS || s->kind == SYMBOL_INLINE || s->kind == SYMBOL_LET ||
+          s->kind == SYMBOL_MACRO) &&
          span_contains(s->extent, m->change->subject);
 }
 
@@ -103,7 +104,10 @@ const char *mutant_description(struct arena *arena, const struct mutant *mutant)
              *within = "";
   if (scope != NULL && scope->kind != SYMBOL_PROCESS)
     within = arena_printf(arena, " in the %s %s",
-                          scope->kind == SYMBOL_MACRO ? "macro" : "inline", scope->name);
+                          scope->kind == SYMBOL_MACRO ? "macro"
+                          : scope->kind == SYMBOL_LET ? "let"
+                                                      : "inline",
+                          scope->name);
   switch (m->kind) {
   case MUTATION_REMOVE:
     return arena_printf(arena, "remove '%s'%s", subject, within);

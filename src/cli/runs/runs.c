@@ -195,10 +195,11 @@ bool runs_grow(struct runs *r) {
 static bool can_start(struct runs *r) {
   struct ts_edge start = {.kind = TS_MODEL_ERROR, .fault = TS_NONE};
   if (r->model->shape->n_initial > 1)
-    return loaded_fail(&r->loaded, EXIT_INVALID,
-                       "this command follows runs from one initial state, but the model has %u; "
-                       "move the choices from 'initially' into a process",
-                       r->model->shape->n_initial);
+    return loaded_fail(
+        &r->loaded, EXIT_INVALID,
+        "this command follows runs from one initial state, but the model has %u; "
+        "move the choices from 'initially' into a process",
+        r->model->shape->n_initial);
   runs_begin(r, &r->plain, r->model);
   ts_code(r->model)->violated(r->model, r->plain.state, r->plain.length, 0, &start.fault);
   return start.fault == TS_NONE ||

@@ -203,11 +203,11 @@ static bool add_copies(struct value_list *v, const struct ir_form *form) {
 static void add_call(struct value_list *v, const struct ir_form *form) {
   const struct ir_value value = peek(v, form->value);
   const struct ir_range range = ir_range(form->value);
-  const char *entry = arena_printf(
-      v->arena, "%s is %s", form->text,
-      range.low < 0 || range.high > 1 ? reason_value(v->arena, v->e, form->value, value.value)
-      : value.value != 0              ? "true"
-                                      : "false");
+  const char *entry = arena_printf(v->arena, "%s is %s", form->text,
+                                   range.low < 0 || range.high > 1
+                                       ? reason_value(v->arena, v->e, form->value, value.value)
+                                   : value.value != 0 ? "true"
+                                                      : "false");
   if (value.known && form->value->kind != IR_CONST && strstr(v->text, entry) == NULL &&
       v->n_forms++ < REASON_FORMS)
     add_entry(v, entry);

@@ -26,8 +26,9 @@ static void put(struct writer *w, const char *text) {
 static void put_expr(struct writer *w, const struct ir_expr *e, int outer);
 
 static bool has_argument(const struct ir_expr *e) {
-  return e != NULL && !e->is_form && (e->is_argument || has_argument(e->a) || has_argument(e->b) ||
-                       has_argument(ir_third(e)));
+  return e != NULL && !e->is_form &&
+         (e->is_argument || has_argument(e->a) || has_argument(e->b) ||
+          has_argument(ir_third(e)));
 }
 
 /* True if its span would not show it. A constant may keep the name of its macro. */

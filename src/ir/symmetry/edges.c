@@ -85,8 +85,13 @@ static const struct channel *known_channel(struct machine *m, const struct ir_op
              : NULL;
 }
 
-/* True of the step's first send to a known buffer. Sends to different buffers commute, unless a
- * trace assertion observes them. */
+/* A lost message would depend on the order of the sends. */
+static bool is_bag(const struct machine *m, const struct channel *c) {
+  return c->declared->is_unordered && !m->network->model->lossy;
+}
+
+/* True of the step's first send to a known buffer, and of any to a known bag. Sends to
+ * different buffers commute, unless a trace assertion observes them. */
 static bool may_append(struct machine *m, const struct ir_operation *o) {
   if (!o->is_send || m->network->model->trace != NULL ||
       ir_any_subexpr(o->channel, is_opaque, NULL))
@@ -97,9 +102,10 @@ static bool may_append(struct machine *m, const struct ir_operation *o) {
   const struct faults faults = m->faults;
   const bool is_shared = m->is_shared;
   const struct channel *c = known_channel(m, o);
-  const bool is_first =
-      c != NULL && c->count != TS_NONE && (!o->sorted || c->declared->is_unordered) &&
-      o->n_values == c->declared->n_fields && machine_read(m, c->count) == TERM_FALSE;
+  const bool is_first = c != NULL && c->count != TS_NONE &&
+                        (!o->sorted || c->declared->is_unordered) &&
+                        o->n_values == c->declared->n_fields &&
+                        (is_bag(m, c) || machine_read(m, c->count) == TERM_FALSE);
   m->faults = faults;
   m->is_shared = is_shared;
   return is_first;
@@ -136,18 +142,31 @@ uint32_t machine_ready(struct machine *m, const struct ir_edge *e, uint32_t assu
   if (e->operation == NULL)
     return machine_condition(m, e->guard);
   const struct channel *c = known_channel(m, e->operation);
+  const uint32_t n_sent = machine_read(m, c->count);
   m->is_shared = true;
+  if (n_sent != TERM_FALSE)
+    return term_compare(m->terms, IR_LT,
+                        term_apply(m->terms, IR_ADD, term_cell(m->terms, c->count), n_sent),
+                        term_const(m->terms, (int32_t)c->declared->capacity));
   return m->network->model->lossy ? TERM_TRUE : has_space(m->terms, c, assumed);
 }
 
 static void append(struct machine *m, const struct ir_operation *o) {
   struct terms *t = m->terms;
   const struct channel *c = known_channel(m, o);
+  uint32_t *field = ARENA_ARRAY(m->network->arena, o->n_values, uint32_t);
   for (uint32_t i = 0; i < o->n_values; i++) {
-    const uint32_t cell = c->first_field + i, value = machine_evaluate(m, o->value[i]);
-    machine_write(m, cell, term_truncate(t, value, t->cell[cell].range));
+    const uint32_t cell = c->first_field + i;
+    field[i] = term_truncate(t, machine_evaluate(m, o->value[i]), t->cell[cell].range);
+    if (!is_bag(m, c))
+      machine_write(m, cell, field[i]);
   }
-  machine_write(m, c->count, m->network->model->lossy ? has_space(t, c, TERM_TRUE) : TERM_TRUE);
+  if (is_bag(m, c))
+    m->sent = (struct message){(uint32_t)(c - m->network->channel), TERM_TRUE, field};
+  machine_write(m, c->count,
+                m->network->model->lossy
+                    ? has_space(t, c, TERM_TRUE)
+                    : term_apply(t, IR_ADD, machine_read(m, c->count), TERM_TRUE));
 }
 
 /* ---- whole edges ---- */
@@ -155,6 +174,7 @@ static void append(struct machine *m, const struct ir_operation *o) {
 void machine_edge(struct machine *m, const struct ir_edge *e, struct step *s) {
   const bool operates = s != NULL && (e->operation != NULL || e->sync != IR_NO_SYNC);
   terms_spend(m->terms, 4);
+  m->sent.field = NULL;
   if (operates && !e->late)
     operate(m, e, s);
   if (s == NULL && e->operation != NULL)

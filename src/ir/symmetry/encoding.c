@@ -314,6 +314,16 @@ static void push_message(struct encoding *e, const struct step *s) {
   }
 }
 
+static uint32_t add_message(struct encoding *e, const struct message *m) {
+  const struct channel *c = &e->network->channel[m->channel];
+  const uint32_t mark = e->graph.pending.n;
+  encoding_push(e, ROLE_CHANNEL, 0, channel_vertex(e, m->channel));
+  encoding_push(e, ROLE_CONDITION, 0, encoding_number(e, m->condition));
+  for (uint32_t f = 0; f < c->declared->n_fields; f++)
+    encoding_push(e, ROLE_WRITE, f, written(e, m->field[f], c->first_field + f));
+  return add_term(e, SORT_CASE, 1, mark);
+}
+
 /* Behind the gate no `run` is executable, so it only matters that this stays so. */
 static void add_step(struct encoding *e, uint32_t process, uint32_t index) {
   const struct step *s = &e->network->actor[process].step.at[index];
@@ -328,6 +338,8 @@ static void add_step(struct encoding *e, uint32_t process, uint32_t index) {
     encoding_push_faults(e, &s->faults[PHASE_MESSAGE], PHASE_MESSAGE);
     encoding_push_faults(e, &s->faults[PHASE_EFFECT], PHASE_EFFECT);
     encoding_push_writes(e, &s->writes);
+    for (uint32_t i = 0; i < s->messages.n; i++)
+      encoding_push(e, ROLE_WRITE, 2, add_message(e, &s->messages.at[i]));
   }
   add_base(e, label_of(VERTEX_STEP, 0, (uint64_t)s->flags << 32 | s->rank), mark, process,
            index);

@@ -361,3 +361,56 @@ uint32_t term_choose(struct terms *t, uint32_t condition, uint32_t then, uint32_
   }
   return term_switch(t, mark);
 }
+
+/* ---- equal cells ---- */
+
+/* What a condition on the cell of table `from` says of that of `to`, if they are equal. */
+static uint32_t carry_table(struct terms *t, struct term condition, struct term from,
+                            struct term to) {
+  const uint32_t mark = t->stack.n;
+  terms_spend(t, (uint64_t)from.n * to.n / 4);
+  for (uint32_t k = 0; k < to.n; k++) {
+    bool holds = false;
+    for (uint32_t i = 0; i < from.n; i++)
+      holds |= from.arg[i] == to.arg[k] && condition.arg[i] != 0;
+    term_push(t, holds);
+  }
+  return term_table(t, (uint32_t)to.value, mark);
+}
+
+/* What a condition that compares `from` with constants says of `to`, if they are equal. True
+ * for any other condition. */
+static uint32_t carry(struct terms *t, uint32_t condition, uint32_t from, uint32_t to) {
+  const struct term x = term_at(t, condition), source = term_at(t, from);
+  if (x.kind == TERM_TABLE && source.kind == TERM_TABLE && x.value == source.value &&
+      term_at(t, to).kind == TERM_TABLE)
+    return carry_table(t, x, source, term_at(t, to));
+  const bool is_negated = term_is_operator(t, condition, IR_NOT);
+  const uint32_t test = is_negated ? x.arg[0] : condition;
+  if (!term_is_operator(t, test, IR_EQ) && !term_is_operator(t, test, IR_LT))
+    return TERM_TRUE;
+  const struct term y = term_at(t, test);
+  const uint32_t a = y.arg[0], b = y.arg[1];
+  if (!(a == from && term_is_const(t, b)) && !(b == from && term_is_const(t, a)))
+    return TERM_TRUE;
+  const uint32_t other =
+      term_compare(t, (enum ir_expr_kind)y.op, a == from ? to : a, b == from ? to : b);
+  return is_negated ? term_not(t, other) : other;
+}
+
+uint32_t term_close_equalities(struct terms *t, uint32_t condition) {
+  const uint32_t given = condition;
+  const uint32_t n = term_is_operator(t, given, IR_AND) ? term_at(t, given).n : 0;
+  for (uint32_t i = 0; i < n; i++) {
+    const uint32_t equality = term_at(t, given).arg[i];
+    for (uint32_t k = 0; term_is_operator(t, equality, IR_EQ) && k < 2 * n; k++) {
+      const struct term x = term_at(t, equality);
+      terms_spend(t, 1);
+      if (k / 2 != i && !term_is_const(t, x.arg[0]) && !term_is_const(t, x.arg[1]))
+        condition =
+            term_and(t, condition,
+                     carry(t, term_at(t, given).arg[k / 2], x.arg[k % 2], x.arg[1 - k % 2]));
+    }
+  }
+  return condition;
+}

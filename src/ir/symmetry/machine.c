@@ -124,13 +124,15 @@ static void push_case(struct machine *m, uint32_t condition, uint32_t value) {
   term_push(m->terms, value);
 }
 
+enum { MAX_LISTED = 32 /* values of an index that is no table */ };
+
 /* Dropping the values that fail keeps them from aliasing other elements of a matrix. */
 static uint32_t checked(struct machine *m, const struct ir_expr *e) {
   const struct index index = check_index(m, machine_evaluate(m, e->a), 0, e->value - 1);
   const struct term x = term_at(m->terms, index.term);
   const uint32_t mark = m->terms->stack.n;
-  if (x.kind != TERM_SWITCH &&
-      (x.kind != TERM_TABLE || (x.range.low >= 0 && x.range.high < e->value)))
+  const bool may_list = x.kind == TERM_TABLE || e->value <= MAX_LISTED;
+  if (x.kind != TERM_SWITCH && (!may_list || (x.range.low >= 0 && x.range.high < e->value)))
     return index.term;
   for (int32_t i = index.low; i <= index.high; i++)
     push_case(m, equals(m, index.term, i), term_const(m->terms, i));
@@ -362,6 +364,8 @@ static uint32_t logical(struct machine *m, const struct ir_expr *e) {
   const uint32_t b = evaluate_if(m, e->kind == IR_OR ? term_not(t, a) : a, e->b);
   if (e->kind == IR_COND)
     return term_choose(t, a, b, evaluate_if(m, term_not(t, a), e->c));
+  if (e->kind == IR_AND && m->self == NULL) /* a property often names each pair only once */
+    return term_close_equalities(t, term_and(t, a, term_truth(t, b)));
   if (e->kind == IR_AND)
     return term_and(t, a, term_truth(t, b));
   return term_or(t, e->kind == IR_OR ? a : term_not(t, a), term_truth(t, b));

@@ -16,6 +16,7 @@ struct machine {
   struct bindings log;          /* each write, with what `value` held before it */
   struct faults faults;
   struct binding index; /* a term of an index, and the constant that it is assumed to be */
+  struct message sent;  /* what the latest edge has put into a bag; without fields if nothing */
   bool has_message;     /* variables may hold the field cells, as those of a received message */
   bool is_shared;       /* a cell was accessed that is neither constant nor tracked */
 };

@@ -56,6 +56,12 @@ struct bindings {
   uint32_t n, capacity;
 };
 
+/* A message that a later edge of a step puts into an unordered channel, under a condition. */
+struct message {
+  uint32_t channel, condition;
+  const uint32_t *field;
+};
+
 /* An operation on a computed channel gives one step for each channel that it may denote, and
  * one without a channel for invalid numbers. */
 struct step {
@@ -72,8 +78,13 @@ struct step {
   uint32_t n_fields;
   uint64_t used_fields; /* the fields that a receive compares or stores; bit i % 64 */
   /* The cells that it changes, all at once. A write to the count of a channel is the number of
-   * messages that later edges append, 0 or 1, and those to its fields are that message. */
+   * messages that later edges append. If the channel is ordered, that is 0 or 1, and the writes
+   * to its fields are that message. */
   struct bindings writes;
+  struct {
+    struct message *at;
+    uint32_t n, capacity;
+  } messages;               /* in any order */
   struct bindings executes; /* the conditions under which it executes edges, by their index */
   bool is_shared, waits;    /* the step, or its guard, accesses what others can access */
 };

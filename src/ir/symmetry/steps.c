@@ -34,8 +34,12 @@ struct builder {
   uint32_t *meeting; /* by location: where its branches meet; TS_NONE, or MEETING_UNKNOWN */
   uint32_t *seen, stamp, *queue, *order;
   struct bindings executed; /* edges, with their conditions */
-  struct ir_value *known;   /* scratch space, by tracked cell */
-  uint32_t assumed;         /* the guard of the step, and the conditions of the open branches */
+  struct {
+    struct message *at;
+    uint32_t n, capacity;
+  } sent;                 /* by entry of `executed`, without the condition */
+  struct ir_value *known; /* scratch space, by tracked cell */
+  uint32_t assumed;       /* the guard of the step, and the conditions of the open branches */
   uint32_t edges_left, forks_left, depth;
 };
 
@@ -113,12 +117,18 @@ static uint32_t meeting_of(struct builder *b, uint32_t location) {
 
 /* ---- sequences: passing through a sequence ---- */
 
+static void note_executed(struct builder *b, uint32_t index, struct message sent) {
+  b->sent.n = b->executed.n;
+  *ARENA_PUSH(b->t->arena, &b->sent) = sent;
+  *ARENA_PUSH(b->t->arena, &b->executed) = (struct binding){index, TERM_TRUE};
+}
+
 /* Executes an edge. The step is NULL unless the edge is its first. */
 static void sequence_take(struct builder *b, uint32_t index, struct step *s,
                           struct position *at) {
   const struct ir_edge *e = b->a->edge[index];
   machine_edge(b->m, e, s);
-  *ARENA_PUSH(b->t->arena, &b->executed) = (struct binding){index, TERM_TRUE};
+  note_executed(b, index, b->m->sent);
   *at = (struct position){e->to, atomic_continues(b->a->process, e)};
 }
 
@@ -311,11 +321,15 @@ static uint32_t sequence_fork(struct builder *b, struct position at) {
 
 /* ---- nodes and steps ---- */
 
-/* Lists each executed edge once. */
+/* Lists each executed edge once, and each message for a bag. */
 static void list_executed(struct builder *b, struct step *s) {
   for (uint32_t i = 0; i < b->executed.n; i++) {
     const struct binding one = b->executed.at[i];
+    const struct message sent = b->sent.at[i];
     uint32_t k = 0;
+    if (sent.field != NULL)
+      *ARENA_PUSH(b->t->arena, &s->messages) =
+          (struct message){sent.channel, one.term, sent.field};
     while (k < s->executes.n && s->executes.at[k].key != one.key)
       k++;
     terms_spend(b->t, 1 + k / 8);
@@ -387,9 +401,8 @@ static void extend_step(struct builder *b, const struct step *s, struct position
   for (uint32_t test; (test = sequence_fork(b, at)) != TS_NONE;
        sequence_advance(b, &at, TS_NONE)) {
     b->forks_left--;
-    *ARENA_PUSH(b->t->arena, &b->executed) = (struct binding){test, TERM_TRUE};
-    *ARENA_PUSH(b->t->arena, &b->executed) =
-        (struct binding){first[b->a->edge[test]->to], TERM_TRUE};
+    note_executed(b, test, (struct message){0});
+    note_executed(b, first[b->a->edge[test]->to], (struct message){0});
     const struct faults faults = b->m->faults;
     const uint32_t log = b->m->log.n, executed = b->executed.n;
     struct position after;

@@ -122,6 +122,9 @@ uint32_t term_truth(struct terms *, uint32_t a);
 uint32_t term_not(struct terms *, uint32_t condition);
 uint32_t term_and(struct terms *, uint32_t a, uint32_t b);
 uint32_t term_or(struct terms *, uint32_t a, uint32_t b);
+/* An equivalent condition, in which a conjunction says the same of both sides of an equality.
+ * `a != 0 && a == b` is then symmetric in a and b. */
+uint32_t term_close_equalities(struct terms *, uint32_t condition);
 /* Pops conditions, and joins them by IR_AND or IR_OR. */
 uint32_t term_junction(struct terms *, enum ir_expr_kind, uint32_t mark);
 /* `op` is IR_EQ or IR_LT. */

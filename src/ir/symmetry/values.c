@@ -182,6 +182,11 @@ static void follow(struct closure *c, const struct step *s) {
   }
   for (uint32_t i = 0; i < s->writes.n; i++)
     write_to(c, s->writes.at[i].key, s->writes.at[i].term);
+  for (uint32_t i = 0; i < s->messages.n; i++) {
+    const struct channel *bag = &c->network->channel[s->messages.at[i].channel];
+    for (uint32_t f = 0; f < bag->declared->n_fields; f++)
+      write_to(c, bag->first_field + f, s->messages.at[i].field[f]);
+  }
   for (uint32_t i = 0; (s->flags & STEP_SENDS) && i < s->n_fields; i++)
     if (s->field[i] != TERM_NONE)
       write_to(c, c->network->channel[s->channel].first_field + i, s->field[i]);

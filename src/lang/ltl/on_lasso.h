@@ -11,6 +11,7 @@ bool ltl_on_lasso(const struct ltl_node *, const struct claim_lasso *, struct bu
                   bool *holds);
 
 /* See struct claim_copies. */
-const char *ltl_failing_values(const struct ltl_node *, const struct claim_lasso *, struct arena *);
+const char *ltl_failing_values(const struct ltl_node *, const struct claim_lasso *,
+                               struct arena *);
 
 #endif

@@ -50,9 +50,9 @@ struct ltl_node {
   /* LTL_AS_SPIN: the last of a sequence of Boolean operators that the usual precedence would
    * not group from left to right */
   bool is_regrouped;
-  bool is_braced; /* an atom in braces, which its span includes */
-  bool is_joint;  /* it joins the copies that a quantifier has made, and has no text */
-  bool is_copy;   /* it lies within such a copy, and shares its span with the others */
+  bool is_braced;     /* an atom in braces, which its span includes */
+  bool is_joint;      /* it joins the copies that a quantifier has made, and has no text */
+  bool is_copy;       /* it lies within such a copy, and shares its span with the others */
   const char *values; /* of the root of a copy: "c = 3"; otherwise NULL */
   const struct ltl_node *a, *b;
   struct span span;

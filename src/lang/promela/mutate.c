@@ -35,8 +35,14 @@ static bool is_comparison(const struct promela_token *t) {
 }
 
 static int nesting_of(const struct promela_token *t) {
-  return (t->kind == PROMELA_T_LPAREN || t->kind == PROMELA_T_LBRACKET || t->kind == PROMELA_T_LBRACE ? 1 : 0) -
-         (t->kind == PROMELA_T_RPAREN || t->kind == PROMELA_T_RBRACKET || t->kind == PROMELA_T_RBRACE ? 1 : 0);
+  return (t->kind == PROMELA_T_LPAREN || t->kind == PROMELA_T_LBRACKET ||
+                  t->kind == PROMELA_T_LBRACE
+              ? 1
+              : 0) -
+         (t->kind == PROMELA_T_RPAREN || t->kind == PROMELA_T_RBRACKET ||
+                  t->kind == PROMELA_T_RBRACE
+              ? 1
+              : 0);
 }
 
 /* The first token of a kind outside brackets, or the end. */
@@ -107,7 +113,8 @@ static const struct promela_token *find_where(struct range r) {
   int depth = 0;
   for (const struct promela_token *t = r.first; t < r.end; depth += nesting_of(t++))
     if (depth == 0 && t > r.first && promela_token_is(t, "where") &&
-        (t[-1].kind == PROMELA_T_NAME || t[-1].kind == PROMELA_T_NUMBER || nesting_of(t - 1) < 0))
+        (t[-1].kind == PROMELA_T_NAME || t[-1].kind == PROMELA_T_NUMBER ||
+         nesting_of(t - 1) < 0))
       return t;
   return r.end;
 }
@@ -242,7 +249,8 @@ static bool is_assignment(const struct promela_stmt *s) {
 }
 
 static bool is_guard(struct lister l, const struct promela_stmt *s) {
-  return s->kind == PROMELA_EXPR && s->a->kind != PROMELA_CONST && !s->is_generated && !has(l, s, PROMELA_T_RUN);
+  return s->kind == PROMELA_EXPR && s->a->kind != PROMELA_CONST && !s->is_generated &&
+         !has(l, s, PROMELA_T_RUN);
 }
 
 static struct mutation removal_of(struct span span, bool separates) {
@@ -302,8 +310,8 @@ static void add_split(struct lister l, const struct promela_stmt *s) {
 
 /* True for an assignment, also one in braces or an inline, and if so wanted for a guard. */
 static bool is_access(struct lister l, const struct promela_stmt *s, bool may_block) {
-  while (s->kind >= PROMELA_ATOMIC && s->kind <= PROMELA_BLOCK && s->body->n == 1 && !s->is_generated &&
-         s->body->at[0]->labels.n == 0)
+  while (s->kind >= PROMELA_ATOMIC && s->kind <= PROMELA_BLOCK && s->body->n == 1 &&
+         !s->is_generated && s->body->at[0]->labels.n == 0)
     s = s->body->at[0];
   return is_assignment(s) || (may_block && is_guard(l, s));
 }
@@ -399,8 +407,8 @@ static void add_calls(struct lister l, const struct promela_sequence *q, uint32_
     return;
   for (uint32_t k = i; k < q->n && k < i + MAX_STATEMENTS; k++) {
     const struct promela_stmt *s = q->at[k];
-    if (s->kind == PROMELA_DECLARE || s->kind == PROMELA_EXCLUSIVE || s->is_implied || s->is_generated ||
-        (k > i && s->labels.n > 0))
+    if (s->kind == PROMELA_DECLARE || s->kind == PROMELA_EXCLUSIVE || s->is_implied ||
+        s->is_generated || (k > i && s->labels.n > 0))
       return;
     l.is_property |= has_property[k];
     is_idle &= only_prints(l, s);

@@ -154,7 +154,8 @@ bool promela_has_forms(struct promela_model *model, const struct source *source)
   struct arena *tokens;
   declare_all(p, model);
   const bool has_forms =
-      preprocess_after(model, p->diag, model->macros, source, &p->text, &tokens) && finds_form(p);
+      preprocess_after(model, p->diag, model->macros, source, &p->text, &tokens) &&
+      finds_form(p);
   arena_close(tokens);
   return has_forms;
 }
@@ -192,8 +193,9 @@ struct promela_expr *promela_read_condition(struct promela_model *model, struct 
                                             const struct source *source) {
   const uint32_t n_remarks = model->remarks.n, n_suspects = model->suspects.n;
   const bool is_formula = promela_has_forms(model, source);
-  const bool is_plain = model->macros == NULL ||
-                        read_condition(model, diag_open(model->arena), NULL, source, is_formula) != NULL;
+  const bool is_plain =
+      model->macros == NULL ||
+      read_condition(model, diag_open(model->arena), NULL, source, is_formula) != NULL;
   model->remarks.n = n_remarks;
   model->suspects.n = n_suspects;
   return read_condition(model, diag, is_plain ? NULL : model->macros, source, is_formula);

@@ -192,7 +192,8 @@ bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
   const struct ts_shape *shape = run->shape;
   const struct claim *claim = shape->product_of;
   if (claim != NULL && run->why != NULL && run->why->failing != NULL)
-    return snprintf(text, size, "%s does not hold for %s", claim->description, run->why->failing) > 0;
+    return snprintf(text, size, "%s does not hold for %s", claim->description,
+                    run->why->failing) > 0;
   if (claim != NULL && claim_text(error, claim, text, size))
     return true;
   if (error->kind == SEARCH_DEADLOCK) {

@@ -130,7 +130,8 @@ static const char *declaration_of(struct arena *arena, const struct promela_vari
     text = arena_printf(arena, "%s : %u", text, v->type.bits);
   if (v->channel == NULL)
     return text;
-  text = arena_printf(arena, "%s = [%u] %sof {", text, v->channel->capacity, v->channel->is_unordered ? "unordered " : "");
+  text = arena_printf(arena, "%s = [%u] %sof {", text, v->channel->capacity,
+                      v->channel->is_unordered ? "unordered " : "");
   for (uint32_t i = 0; i < v->channel->fields.n && strlen(text) < TEXT_WIDTH; i++)
     text = arena_printf(arena, "%s%s %s", text, i > 0 ? "," : "",
                         type_name(arena, &v->channel->fields.at[i]));
@@ -211,7 +212,7 @@ static void declare_let(struct symbol_index *x, const struct promela_let *let) {
   extent.end = last.source == extent.source ? MAX_OF(last.end, extent.end) : extent.end;
   const char *text = source_squeeze(x->arena, extent, TEXT_WIDTH);
   const struct symbol *s =
-      index_declare(x, (struct symbol){.kind = SYMBOL_INLINE,
+      index_declare(x, (struct symbol){.kind = SYMBOL_LET,
                                        .name = let->name,
                                        .span = written_at(x, let->name, let->span),
                                        .extent = extent,
@@ -222,7 +223,8 @@ static void declare_let(struct symbol_index *x, const struct promela_let *let) {
 /* Its owner stands only for its scope, and is not declared. */
 static void declare_binder(struct symbol_index *x, const struct promela_declared_name *name) {
   struct symbol *owner = ARENA_NEW(x->arena, struct symbol);
-  *owner = (struct symbol){.kind = SYMBOL_INLINE, .name = name->text, .span = name->span, .extent = name->scope};
+  *owner = (struct symbol){
+      .kind = SYMBOL_LET, .name = name->text, .span = name->span, .extent = name->scope};
   index_declare(x, (struct symbol){.kind = SYMBOL_PARAMETER,
                                    .name = name->text,
                                    .span = written_at(x, name->text, name->span),

@@ -156,7 +156,8 @@ static bool is_divisible(const struct promela_expr *e) {
          form->inner == NULL && promela_is_temporal(e);
 }
 
-/* Adds the copies under `e` as the formulas NAME/1, NAME/2 and so on, which NAME selects too. */
+/* Adds the copies under `e` as the formulas NAME/1, NAME/2 and so on, which NAME selects too.
+ */
 static void add_copies(struct promela_lower *l, const struct language_options *o,
                        const struct promela_formula *whole, const struct promela_expr *e,
                        uint32_t *n) {
@@ -169,13 +170,15 @@ static void add_copies(struct promela_lower *l, const struct language_options *o
   if (whole->formula->kind == PROMELA_ALWAYS)
     root.a = (struct promela_expr *)(uintptr_t)e;
   root.span = whole->formula->span;
-  const struct promela_formula part = {.name = arena_printf(l->arena, "%s/%u", whole->name, ++*n),
+  const struct promela_formula part = {.name =
+                                           arena_printf(l->arena, "%s/%u", whole->name, ++*n),
                                        .alias = whole->name,
                                        .span = whole->span,
                                        .formula = &root};
   struct claim claim;
   const char *why;
-  if (!select_claim(l, o, part.name, part.alias) || add_fitting(l, o->premises, &part, &claim, &why))
+  if (!select_claim(l, o, part.name, part.alias) ||
+      add_fitting(l, o->premises, &part, &claim, &why))
     return;
   ltl_claim_too_large(l->arena, &claim, why);
   add(l, &claim, NULL);

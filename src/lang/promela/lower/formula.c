@@ -147,8 +147,8 @@ struct formula_builder {
   struct promela_lower *l;
   uint32_t first, limit; /* the formula's first atom, and the most that it may have */
   bool too_many, keeps_constants, has_copies;
-  const char *values; /* those of the quantifiers around the current subformula, or NULL */
-  uint32_t n_copied;  /* split(): the leaves within quantifiers */
+  const char *values;     /* those of the quantifiers around the current subformula, or NULL */
+  uint32_t n_copied;      /* split(): the leaves within quantifiers */
   bool keeps_quantifiers; /* split(): one without temporal operators is a leaf */
 };
 
@@ -182,7 +182,8 @@ static enum ltl_op operator_of(enum promela_expr_kind kind) {
 /* True if the operand's span is that of a macro which also holds the operator of `parent`. The
  * text then shows no operator before the operand, or none between it and the other one. */
 static bool is_borrowed(const struct promela_expr *e, const struct promela_expr *parent) {
-  if (parent == NULL || parent->is_unrolled || e->span.source == NULL || e->span.source != parent->span.source)
+  if (parent == NULL || parent->is_unrolled || e->span.source == NULL ||
+      e->span.source != parent->span.source)
     return false;
   const struct span own = e->span, around = parent->span;
   if (is_same_span(own, around))
@@ -305,9 +306,10 @@ void lower_split_formula(struct promela_lower *l, const struct promela_formula *
         .l = l, .first = builder.first, .limit = LTL_ATOMS, .keeps_quantifiers = true};
     root = split(&builder, formula->formula, NULL, false);
   }
-  claim->formula = builder.too_many || builder.n_copied > MAX_COPIED || root->height > LTL_HEIGHT
-                       ? ltl_node_make(l->arena, LTL_TRUE, NULL, NULL, root->span)
-                       : root;
+  claim->formula =
+      builder.too_many || builder.n_copied > MAX_COPIED || root->height > LTL_HEIGHT
+          ? ltl_node_make(l->arena, LTL_TRUE, NULL, NULL, root->span)
+          : root;
   if (l->lists_conditions) {
     claim->first_atom = builder.first;
     claim->n_atoms = l->ir.atoms.n - builder.first;
@@ -344,7 +346,8 @@ bool lower_formula(struct promela_lower *l, const struct promela_formula *formul
   }
   if (builder.has_copies) {
     struct claim_copies *own = ARENA_NEW(l->arena, struct claim_copies);
-    *own = (struct claim_copies){{root, builder.first, n_atoms, ltl_on_lasso}, ltl_failing_values};
+    *own =
+        (struct claim_copies){{root, builder.first, n_atoms, ltl_on_lasso}, ltl_failing_values};
     claim->copies = own;
   }
   return true;

@@ -305,7 +305,8 @@ const char *lower_never(struct promela_lower *, struct lower_frame *, struct cla
 /* Lowers the selected formulas and never claims. Those that cannot be run are listed as
  * unchecked. */
 /* Adds the claims for a formula of the command line, which are named by its text. */
-void lower_requested_formula(struct promela_lower *, struct promela_expr *, const char *text, enum premises_use);
+void lower_requested_formula(struct promela_lower *, struct promela_expr *, const char *text,
+                             enum premises_use);
 void lower_claims(struct promela_lower *, const struct language_options *);
 struct lower_formula_rules {
   enum premises_use premises;

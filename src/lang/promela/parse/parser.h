@@ -190,7 +190,7 @@ struct promela_parser {
   struct {
     struct promela_declared_name *at;
     uint32_t n, capacity;
-  } binder_names; /* only with an observer */
+  } binder_names;                /* only with an observer */
   const struct promela_let *let; /* the innermost one whose body is being read, or NULL */
   uint32_t let_depth;
   struct pair_map copied_calls; /* finds the first of the calls at one place in `first_calls` */
