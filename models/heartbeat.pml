@@ -15,6 +15,7 @@
 #define BEAT 0
 #define WATCH 1
 #define DELIVERY 2
+#define Timer BEAT .. DELIVERY
 byte left[3];
 #define START(t, ticks) left[t] = ticks
 #define EXPIRED(t) (left[t] == 0)
@@ -46,8 +47,8 @@ active proctype clock() {
 end:
   do
   :: atomic {
-       !DUE && !(EXPIRED(BEAT) && EXPIRED(WATCH) && EXPIRED(DELIVERY)) ->
-       COUNT_DOWN(BEAT); COUNT_DOWN(WATCH); COUNT_DOWN(DELIVERY)
+       !DUE && exists (t : Timer) { !EXPIRED(t) } ->
+       each (t : Timer) { COUNT_DOWN(t) }
      }
   od
 }

@@ -32,6 +32,7 @@
 
 /* Timers 0 and 1 belong to the clients, and timer 2 to the server. */
 #define SERVER 2
+#define Timer 0 .. SERVER
 
 #ifdef CLOCK
 int now, deadline[3];
@@ -58,7 +59,7 @@ active [2] proctype client() {
      START(_pid, TERM);
 #endif
      granted[_pid] = true;
-     assert(!(HOLDS(0) && HOLDS(1)));
+     assert(count (c in client) { HOLDS(c) } <= 1);
      EXPIRED(_pid) -> granted[_pid] = false
   od
 }
@@ -69,8 +70,7 @@ active proctype server() {
   :: EXPIRED(SERVER) ->
 #ifdef ANY
      if
-     :: net??request, 0 -> who = 0
-     :: net??request, 1 -> who = 1
+     :: any (c in client) net??request, c -> who = c
      fi;
 #else
      net??request, who; /* the oldest request */
@@ -91,8 +91,8 @@ active proctype clock() {
 end:
   do
   :: atomic {
-       !(EXPIRED(0) && EXPIRED(1) && EXPIRED(SERVER)) ->
-       COUNT_DOWN(0); COUNT_DOWN(1); COUNT_DOWN(SERVER)
+       exists (t : Timer) { !EXPIRED(t) } ->
+       each (t : Timer) { COUNT_DOWN(t) }
      }
   od
 }

@@ -34,4 +34,4 @@ active [2] proctype user() {
 }
 
 /* Each request is served and withdrawn:
- * cairn test: --ltl '[] (want[0] -> <> !want[0])' --fairness weak */
+ * cairn test: --ltl 'forall (u in user) { [] (want[u] -> <> !want[u]) }' --fairness weak */

@@ -46,4 +46,4 @@ active [USERS] proctype user() {
 }
 
 /* No user waits forever:
- * cairn test: -D USERS=3 --ltl '[] (blocked[0] -> <> !blocked[0])' --fairness weak */
+ * cairn test: -D USERS=3 --ltl 'forall (u in user) { [] (blocked[u] -> <> !blocked[u]) }' --fairness weak */

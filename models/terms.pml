@@ -19,7 +19,7 @@ byte term, term_of[2];
 bool current[2];
 #define STAMP(c) current[c] = true
 #define IS_CURRENT(c) current[c]
-#define NEXT_TERM current[0] = false; current[1] = false
+#define NEXT_TERM each (c in candidate) { current[c] = false }
 #endif
 
 #ifdef TRUSTING
@@ -43,8 +43,7 @@ active [2] proctype candidate() {
 active proctype voter() {
   bool voted;
   do
-  :: atomic { !voted && !on_its_way[0] -> voted = true; on_its_way[0] = true; STAMP(0) }
-  :: atomic { !voted && !on_its_way[1] -> voted = true; on_its_way[1] = true; STAMP(1) }
-  :: atomic { NEXT_TERM; voted = false; leads[0] = false; leads[1] = false }
+  :: any (c in candidate) atomic { !voted && !on_its_way[c] -> voted = true; on_its_way[c] = true; STAMP(c) }
+  :: atomic { NEXT_TERM; voted = false; each (c in candidate) { leads[c] = false } }
   od
 }

@@ -40,6 +40,15 @@ def threads(n):
 
 # ---- Promela ----
 
+def dimensions(n):
+    return body(f"a{'[0]' * n} = 7; assert(a{'[0]' * n} == 7)", f"byte a{'[1]' * n};")
+
+
+def outcomes(n):
+    choice = f"if :: select (x : 0 .. 1023); select (y : 0 .. 1023) :: {n} > 1048576 -> x = -1 fi"
+    return body("assert(x < 1024 && y < 1024)", f"short x, y; initially {{ {choice} }}")
+
+
 def active_processes(n):
     return f"active [{n}] proctype P() {{ end: _pid == {n - 1} -> assert(_nr_pr == {n}) }}\n"
 
