@@ -127,6 +127,17 @@ def check_numbered_trails_of_other_macros_stay(t):
     assert not list(t.folder.glob("m-3*"))
 
 
+def check_a_named_trail_of_another_check_stays(t):
+    t.file("m.pml", PUMP)
+    for size in "N=8", "N=8", "N=9":
+        done = t.run("check", "m.pml", "-D", size, "--claim", "none", "--all-trails", "--trail", "k.trail", status=1)
+    assert "kept as k-2.trail" in done.stderr, done.stderr
+    for name, size in ("k", "N=9"), ("k-2", "N=8"), ("k.run-1", "N=8"), ("k-2.run-1", "N=9"):
+        assert size in (t.folder / f"{name}.trail").read_text(), name
+    t.run("check", "m.pml", "-D", "N=8", "--claim", "none", "--trail", "k.trail", "--force", status=1)
+    assert not list(t.folder.glob("k-3*"))
+
+
 def check_reports_mask_control_characters(t):
     t.file("i\x1b[H.h", 'proctype Q() { printf("\\033[2J\\ra%c\u009b\\tb\\n", 7); assert(false) }')
     name = t.file("m\x1b[2J\n\u009b'.pml", '#include "i\x1b[H.h"\ninit { if :: run Q() :: false -> skip fi }')

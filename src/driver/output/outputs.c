@@ -150,7 +150,8 @@ const char *outputs_offer_trail(const struct loaded *l, const struct trailfile *
   const bool has_name = rerun_choose(rerun, trail);
   if (has_name && !may_write_trail(l, rerun))
     return NULL;
-  const bool fine = has_name && outputs_save_trail(rerun->trail_path, trail, ts, l->budget);
+  const bool fine = has_name && rerun_keep_other(rerun, trail) &&
+                    outputs_save_trail(rerun->trail_path, trail, ts, l->budget);
   if (!fine)
     fprintf(l->o->messages, "warning: the counterexample cannot be written to %s: %s\n",
             clean_name(rerun->trail_path).at, strerror(errno));

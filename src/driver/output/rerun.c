@@ -3,7 +3,8 @@
  *
  * Without --trail, the file is named after the model. If that file holds a trail of another
  * model, or of this one with other options or for another property, a number is added to the
- * name, so that no trail is lost.
+ * name, so that no trail is lost. The file of --trail keeps its name, since a script will read
+ * it, and the earlier trail gets the number instead.
  */
 #include "driver/output/rerun.h"
 #include "driver/load/buffers.h"
@@ -15,6 +16,7 @@
 #include "base/system/system.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <limits.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -46,9 +48,42 @@ static const char *name_of(const struct rerun *r, uint32_t number) {
   return arena_printf(arena, "%.*s%s%s", stem, given->text, suffix, given->text + stem);
 }
 
-bool rerun_is_taken(const struct rerun *r, const char *path, const struct trailfile *trail) {
-  return (!r->loaded->o->value[OPTION_TRAIL].given || r->is_name_default) &&
+static bool is_named_by_user(const struct rerun *r, const char *path) {
+  const struct option_value *given = &r->loaded->o->value[OPTION_TRAIL];
+  return given->given && !r->is_name_default && strcmp(path, given->text) == 0;
+}
+
+static bool holds_other(const char *path, const struct trailfile *trail) {
+  struct stat info;
+  return stat(path, &info) == 0 && S_ISREG(info.st_mode) && staged_descriptor(path) < 0 &&
          trailfile_is_other(path, trail);
+}
+
+bool rerun_is_taken(const struct rerun *r, const char *path, const struct trailfile *trail) {
+  return !is_named_by_user(r, path) && holds_other(path, trail);
+}
+
+bool rerun_keep_other(const struct rerun *r, const struct trailfile *trail) {
+  const struct options *o = r->loaded->o;
+  const char *path = r->trail_path;
+  if (o->value[OPTION_FORCE].given || !holds_other(path, trail))
+    return true;
+  const int stem = stem_length(path);
+  char kept[PATH_MAX + 16];
+  struct stat info;
+  uint32_t number = 2;
+  do
+    snprintf(kept, sizeof kept, "%.*s-%u%s", stem, path, number++, path + stem);
+  while (lstat(kept, &info) == 0);
+  /* A link leaves the old file in place until the new one is whole, but may be unsupported. */
+  if (linkat(AT_FDCWD, path, AT_FDCWD, kept, AT_SYMLINK_FOLLOW) != 0 &&
+      (errno == EEXIST || lstat(path, &info) != 0 || S_ISLNK(info.st_mode) ||
+       rename(path, kept) != 0))
+    return false;
+  if (!o->value[OPTION_QUIET].given)
+    fprintf(o->messages, "note: the trail of another check is kept as %s\n",
+            clean_name(kept).at);
+  return true;
 }
 
 void rerun_numbered(const struct rerun *r, const char *infix, long number, char *path,

@@ -36,6 +36,9 @@ bool rerun_name(struct rerun *, const char *property, uint32_t number);
 bool rerun_is_taken(const struct rerun *, const char *path, const struct trailfile *);
 /* Picks another file name if the present one is taken. False, with errno set, if it cannot. */
 bool rerun_choose(struct rerun *, const struct trailfile *);
+/* If the file of --trail holds another counterexample, gives that a numbered name. False, with
+ * errno set, if it cannot. */
+bool rerun_keep_other(const struct rerun *, const struct trailfile *);
 void rerun_print_trail(const struct rerun *, FILE *);
 /* After an interrupt or the time limit, prints the command that resumes from the checkpoint.
  * After the memory limit, says what that holds. */
