@@ -64,6 +64,12 @@ def check_macros(t):
     assert "errors: 0" in t.run("spin", "-DGUESTS=3", "-Dspare", "-run", "m.pml").stdout
 
 
+def check_macros_that_pan_has_too(t):
+    t.file("m.pml", "#define np 2\n#define safety (np < 3)\ninit { assert(safety) }")
+    t.error("check", "m.pml", "-D", "NP=3", says="did you mean 'np'?")
+    t.run("check", "m.pml", "-D", "SAFETY", "-D", "MEMLIM=100")
+
+
 def check_macros_of_a_model_in_c(t):
     t.file("m.c", "#define SEATS 2 /* fixed */\n#ifndef DOORS\n#define DOORS 1\n#endif\n" +
            Path(t.source, "models/frogs.c").read_text())

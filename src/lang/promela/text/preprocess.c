@@ -79,12 +79,19 @@ static bool is_given(const struct promela_preprocessor *pp, const char *name) {
   return false;
 }
 
+/* True if the macro is given as a switch of pan. -DNP is one, but -DNP=3 is for the model. */
+static bool is_switch_of_pan(const struct promela_preprocessor *pp, const char *name) {
+  for (uint32_t i = 0; i < pp->options.n_defines; i++)
+    if (strcmp(pp->options.define[i], name) == 0)
+      return option_for_pan_macro(name) != NULL;
+  return false;
+}
+
 /* The macro, tested or defined, that an unused -D has in the wrong case, or NULL. A name that
  * is merely similar proves nothing: ALGO1 may stand for the #else of ALGO2. */
 static const char *intended_macro(struct promela_preprocessor *pp,
                                   const struct promela_macro *macro) {
-  if (!pp->options.needs_defines || macro->is_mentioned ||
-      option_for_pan_macro(macro->name) != NULL)
+  if (!pp->options.needs_defines || macro->is_mentioned || is_switch_of_pan(pp, macro->name))
     return NULL;
   for (uint32_t i = 0; i < pp->tested.n; i++)
     if (strcasecmp(pp->tested.at[i], macro->name) == 0 && !is_given(pp, pp->tested.at[i]))
@@ -107,7 +114,7 @@ static void warn_of_unused(struct promela_preprocessor *pp, const struct promela
   diag_add(pp->diag, is_error ? DIAG_ERROR : DIAG_WARNING, (struct span){0},
            "%s %s has no effect: the model never uses the name",
            macro->is_fixed ? "--vary" : "-D", macro->name);
-  if (option_for_pan_macro(macro->name) != NULL)
+  if (intended == NULL && option_for_pan_macro(macro->name) != NULL)
     diag_hint(pp->diag, "for pan's -D%s, cairn check has %s", macro->name,
               option_for_pan_macro(macro->name));
   else if (other != NULL)
