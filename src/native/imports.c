@@ -48,6 +48,8 @@ static const char reentrant[] = " drand48_r erand48 initstate_r jrand48 lrand48_
 static const char replaced_allocators[] = " calloc malloc realloc ";
 static const char other_allocators[] =
     " aligned_alloc asprintf memalign posix_memalign strdup strndup vasprintf ";
+/* These keep the caller's data where it cannot be compared. */
+static const char keepers[] = " hsearch mmap pthread_setspecific sbrk shmat tss_set ";
 /* A second load meets the files as a second process would. */
 static const char for_files[] =
     " access clearerr close creat fclose feof ferror fgetc fgets fileno fopen fread fscanf "
@@ -68,6 +70,7 @@ struct findings {
   const struct ir_model *model;
   const char *external;  /* the first name with external state, or NULL */
   const char *allocator; /* one whose blocks are not restored, or NULL */
+  const char *keeper;    /* one of `keepers`, or NULL */
   bool outlasts_load, reads_input, uses_errno, uses_environment;
 };
 
@@ -127,6 +130,8 @@ static void note_import(void *findings, const char *symbol) {
       f->allocator = arena_printf(f->model->arena, "%s", name.at);
   } else if (!is_in(stateless, name) && !is_in(reentrant, name) && !is_mathematical(name)) {
     note_external(f, name.at);
+    if (is_in(keepers, name))
+      f->keeper = arena_printf(f->model->arena, "%s", name.at);
     f->reads_input |= is_in(for_input, name);
     f->outlasts_load |= !is_in(for_files, name);
   }
@@ -200,6 +205,7 @@ struct imports imports_examine(const struct ir_model *model, const struct users_
         .name = f.external,
         .reads_input = f.reads_input,
         .hides_heap = hides_heap,
+        .keeper = f.keeper,
         .doubt_of_load =
             is_dirty || (was_used && f.outlasts_load) ? TS_DOUBT_EARLIER_RUN : TS_DOUBT_NONE};
   }

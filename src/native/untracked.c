@@ -73,7 +73,7 @@ struct untracked {
   } thread_chunks;
   struct region named[MAX_NAMED]; /* the changed variables whose names were looked up */
   uint32_t n_named;
-  char names[(MAX_NAMED + 2) * (NAME_BYTES + 4)]; /* the text of ts_memory.variables */
+  char names[(MAX_NAMED + 3) * (NAME_BYTES + 4)]; /* the text of ts_memory.variables */
   atomic_bool has_witness;                        /* some thread has seen a change */
   bool has_new_blocks;                            /* the change includes the heap */
   bool has_mark;
@@ -218,6 +218,10 @@ static void name_changes(struct untracked *u) {
     const uintptr_t begin = (uintptr_t)c->at;
     if (memcmp(c->at, c->initial, c->bytes) == 0)
       continue;
+    if (c->at == (const uint8_t *)u->imports.own_errno) {
+      list_words(u, "errno, which each step can set back to 0", "");
+      continue;
+    }
     for (size_t i = 0; i < c->bytes && u->n_named < MAX_NAMED;)
       i = c->at[i] == c->initial[i] ? i + 1 : name_variable(u, c, begin + i) - begin;
   }

@@ -43,6 +43,7 @@ struct ts_external {
   const char *name; /* names something through which the code reaches external state */
   bool reads_input;
   bool hides_heap; /* it may have blocks from before the search, whose changes are not seen */
+  const char *keeper;  /* a function that keeps other such memory for it, or NULL */
   enum ts_doubt doubt; /* what has arisen since TS_MEMORY_BEGIN */
   /* The driver may raise these before the first search: */
   enum ts_doubt doubt_of_load; /* applies to every search */

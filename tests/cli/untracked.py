@@ -92,6 +92,25 @@ def check_a_block_that_outlives_its_step(t):
     holds(t, TILLS % ("int *make(void); void drop(int *);", "drop(make())", "1"), *link)
 
 
+def check_memory_that_the_c_library_keeps(t):
+    t.need("cc")
+    for keeper, start, step in [
+            ("pthread_setspecific", "pthread_key_create(&key, 0)",
+             "long n = (long)pthread_getspecific(key) + 1; pthread_setspecific(key, (void *)n); return n < 3;"),
+            ("mmap", "count = mmap(0, 4, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANON, -1, 0)",
+             "return ++*count < 3;")]:
+        link = library(t, "#include <pthread.h>\n#include <sys/mman.h>\npthread_key_t key; int *count;\n"
+                       "__attribute__((constructor)) static void start(void) { %s; }\n"
+                       "int may_retry(void) { %s }" % (start, step))
+        assert f"{keeper}() keeps" in t.run("check", t.file("m.pml", CLIENT), "--allow-c", *link, status=3).stdout
+
+
+def check_errno_is_named(t):
+    t.need("cc")
+    changes(t, "(errno, ", text=TILLS % ("", "errno = ERANGE", "1"))
+    holds(t, TILLS % ("", "errno = ERANGE; errno = 0", "1"))
+
+
 @large
 def check_every_property_loses_its_proof(t):
     t.need("cc")

@@ -248,8 +248,13 @@ const char *judge_c_memory(const struct loaded *l) {
   const struct ts_memory *memory = ts_watched_memory(l->ts);
   if (ts_external(l->ts) != NULL && ts_external(l->ts)->hides_heap)
     return "no error was found, but a constructor or an initial value may have allocated C "
-           "memory "
-           "outside the state, whose changes Cairn cannot see: use static variables instead";
+           "memory outside the state, whose changes Cairn cannot see: use static variables "
+           "instead";
+  if (ts_external(l->ts) != NULL && ts_external(l->ts)->keeper != NULL)
+    return arena_printf(l->arena,
+                        "no error was found, but %s() keeps C memory outside the state, whose "
+                        "changes Cairn cannot see: use static variables instead",
+                        ts_external(l->ts)->keeper);
   if (!ts_watched_has_changed(l->ts))
     return NULL;
   const char *which = memory->variables;
