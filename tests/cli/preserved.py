@@ -119,6 +119,12 @@ def check_a_deadlock_and_an_assertion_keep_their_files(t):
     assert t.check("m.pml", "--no-deadlock", status=1)["trail"] == "m-2.trail"
 
 
+def check_models_from_a_pipe_keep_their_files(t):
+    for size in 8, 9, 8:
+        t.run("check", "/dev/stdin", "--claim", "none", give=f"#define N {size}\n{PUMP}", status=1)
+    assert sorted(path.name for path in t.folder.glob("*.trail")) == ["stdin-2.trail", "stdin.trail"]
+
+
 def check_numbered_trails_of_other_macros_stay(t):
     t.file("m.pml", PUMP)
     for size in "N=8", "N=9", "N=8":

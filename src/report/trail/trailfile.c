@@ -11,10 +11,12 @@
 
 #include "base/ascii.h"
 #include "base/source.h"
+#include "base/staged.h"
 
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
 enum { NEWEST_FORMAT = 9 };
 static_assert(NEWEST_FORMAT <= 9, "read_head() reads one digit");
@@ -677,10 +679,17 @@ static bool has_other_error(struct head *head, enum search_error_kind own) {
   return false;
 }
 
-/* Compares two "model" lines by file. Models from standard input are compared by hash. */
+/* True if the name says nothing of the model, as with /dev/fd/63. */
+static bool is_stream(const char *name) {
+  struct stat info;
+  return strcmp(name, "<stdin>") == 0 || staged_descriptor(name) >= 0 ||
+         (stat(name, &info) == 0 && !S_ISREG(info.st_mode));
+}
+
+/* Compares two "model" lines by file. Models from streams are compared by hash. */
 static bool is_same_model(const char *a, const char *b) {
   const size_t hash = strlen("model 0123456789abcdef ");
-  if (strlen(a) < hash || strlen(b) < hash || strcmp(a + hash, "<stdin>") == 0)
+  if (strlen(a) < hash || strlen(b) < hash || is_stream(a + hash))
     return strcmp(a, b) == 0;
   return source_same_file(a + hash, b + hash);
 }
