@@ -119,12 +119,29 @@ def check_a_deadlock_and_an_assertion_keep_their_files(t):
     assert t.check("m.pml", "--no-deadlock", status=1)["trail"] == "m-2.trail"
 
 
+def check_models_from_a_pipe_keep_their_files(t):
+    for size in 8, 9, 8:
+        t.run("check", "/dev/stdin", "--claim", "none", give=f"#define N {size}\n{PUMP}", status=1)
+    assert sorted(path.name for path in t.folder.glob("*.trail")) == ["stdin-2.trail", "stdin.trail"]
+
+
 def check_numbered_trails_of_other_macros_stay(t):
     t.file("m.pml", PUMP)
     for size in "N=8", "N=9", "N=8":
         t.run("check", "m.pml", "-D", size, "--claim", "none", "--all-trails", status=1)
     assert "N=8" in (t.folder / "m.run-1.trail").read_text() and "N=9" in (t.folder / "m-2.run-1.trail").read_text()
     assert not list(t.folder.glob("m-3*"))
+
+
+def check_a_named_trail_of_another_check_stays(t):
+    t.file("m.pml", PUMP)
+    for size in "N=8", "N=8", "N=9":
+        done = t.run("check", "m.pml", "-D", size, "--claim", "none", "--all-trails", "--trail", "k.trail", status=1)
+    assert "kept as k-2.trail" in done.stderr, done.stderr
+    for name, size in ("k", "N=9"), ("k-2", "N=8"), ("k.run-1", "N=8"), ("k-2.run-1", "N=9"):
+        assert size in (t.folder / f"{name}.trail").read_text(), name
+    t.run("check", "m.pml", "-D", "N=8", "--claim", "none", "--trail", "k.trail", "--force", status=1)
+    assert not list(t.folder.glob("k-3*"))
 
 
 def check_reports_mask_control_characters(t):
