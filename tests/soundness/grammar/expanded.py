@@ -44,7 +44,9 @@ class Expanded(Searches):
         return done.stdout
 
     def spin(self, text, macros, flags):
-        found = spin_answers.search("forms", text, macros + " -DNOFAIR -DVECTORSZ=4096", "-m100000 " + flags, False)
+        may_complain = ":: else ->" in self.model.text and "chan " in text  # of an else next to a send or receive
+        found = spin_answers.search("forms", text, macros + " -DNOFAIR -DVECTORSZ=4096", "-m100000 " + flags,
+                                    may_complain)
         if isinstance(found, str) or {"aborted", "too deep"} & set(found.notes):
             raise Failure("no answer of Spin", [], str(found))
         return found

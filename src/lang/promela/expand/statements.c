@@ -1,6 +1,6 @@
 /* statements.c - sequences and statements. See writer.h.
  *
- * The output must have the same locations as the model, so blocks keep their braces, and a
+ * The output must have the same locations as the model, so some blocks keep their braces, and a
  * declaration that is a step becomes an assignment.
  */
 #include "lang/promela/expand/writer.h"
@@ -62,12 +62,32 @@ static bool is_block(const struct promela_stmt *stmt) {
          stmt->kind == PROMELA_D_STEP;
 }
 
+static bool is_skip(const struct promela_stmt *stmt) {
+  return stmt->kind == PROMELA_EXPR && stmt->a->kind == PROMELA_CONST && stmt->a->value == 1;
+}
+
 /* The first statement that is written, or NULL. */
 static const struct promela_stmt *first_of(const struct promela_sequence *sequence) {
   for (uint32_t i = 0; i < sequence->n; i++)
     if (is_step(sequence->at[i]))
       return sequence->at[i];
   return NULL;
+}
+
+/* Braces make a first jump a step, give a first loop another location, and keep a skip from
+ * being dropped. None of that counts in a d_step, where Spin mistranslates nested ones. */
+static bool needs_braces(const struct expand_writer *w, const struct promela_stmt *block) {
+  const struct promela_stmt *first = first_of(block->body);
+  if (w->in_d_step)
+    return false;
+  if (block->kind != PROMELA_BLOCK || first == NULL || block->labels.n > 0 || first->labels.n > 0)
+    return true;
+  for (uint32_t i = 0; i < block->body->n; i++) {
+    const struct promela_stmt *stmt = block->body->at[i];
+    if (is_skip(stmt) || stmt->kind == PROMELA_PRINTF || stmt->kind == PROMELA_PRINTM)
+      return true;
+  }
+  return first->kind == PROMELA_DO || (first->kind >= PROMELA_BLOCK && first->kind <= PROMELA_ELSE);
 }
 
 /* ---- labels ---- */
@@ -179,10 +199,6 @@ static void write_declare(struct expand_writer *w, const struct promela_stmt *st
 }
 
 /* ---- selections and loops ---- */
-
-static bool is_skip(const struct promela_stmt *stmt) {
-  return stmt->kind == PROMELA_EXPR && stmt->a->kind == PROMELA_CONST && stmt->a->value == 1;
-}
 
 /* Spin's verifier refuses a loop with the option `skip`, but not with another true one. */
 static bool is_idle(const struct promela_sequence *option) {
@@ -351,8 +367,10 @@ static void write_stmt(struct expand_writer *w, const struct promela_stmt *stmt)
   case PROMELA_D_STEP:
     if (stmt->kind == PROMELA_D_STEP && !w->in_d_step)
       write_d_step(w, stmt);
+    else if (needs_braces(w, stmt))
+      write_block(w, stmt->kind == PROMELA_ATOMIC ? "atomic" : "", stmt->body);
     else
-      write_block(w, stmt->kind == PROMELA_ATOMIC && !w->in_d_step ? "atomic" : "", stmt->body);
+      write_sequence(w, stmt->body);
     return;
   case PROMELA_UNLESS:
     write_unless(w, stmt);

@@ -256,7 +256,12 @@ static bool parse_round(struct promela_parser *p, const struct promela_copy *cop
   return body != NULL;
 }
 
-/* Appends `if :: condition -> body :: else fi`, or without a condition the body. */
+static struct promela_expr *negation(struct promela_parser *p, struct promela_expr *e) {
+  return e == NULL ? NULL : promela_joint(p, PROMELA_NOT, e, NULL);
+}
+
+/* Appends `if :: condition -> body :: else fi`, or without a condition the body. An `else` that
+ * opens an option would also wait for other options, so a first round tests the negation. */
 static void add_round(struct promela_parser *p, struct promela_sequence *out,
                       const struct round *round, struct promela_expr *condition) {
   if (condition == NULL) {
@@ -269,6 +274,10 @@ static void add_round(struct promela_parser *p, struct promela_sequence *out,
   struct promela_stmt *otherwise = generated(
       p, PROMELA_ELSE, position, arena_printf(p->tree, "!(%s)", round->copy.where_text));
   otherwise->values = round->copy.values;
+  if (out->n == 0) {
+    otherwise->kind = PROMELA_EXPR;
+    otherwise->a = negation(p, condition);
+  }
   insert(p, round->body, 0, test_of(p, &round->copy, condition));
   *ARENA_PUSH(p->tree, &choice->options) = round->body;
   *ARENA_PUSH(p->tree, &choice->options) = sequence_of(p, otherwise);
@@ -291,10 +300,6 @@ static bool mark_first_rounds(struct rounds *rounds, bool *may_be_empty) {
     *may_be_empty |= holds == 0;
   }
   return true;
-}
-
-static struct promela_expr *negation(struct promela_parser *p, struct promela_expr *e) {
-  return e == NULL ? NULL : promela_joint(p, PROMELA_NOT, e, NULL);
 }
 
 /* Appends a selection of each instance's first round, from `heads`, and then the rounds of
