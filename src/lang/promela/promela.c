@@ -52,10 +52,10 @@ static void scan_text(struct uses *u, const char *text) {
   scan(u, source_make(u->arena, "", text, (uint32_t)strlen(text)));
 }
 
-/* Warns if the files that were read only test whether the macro of `define`, "NAME=VALUE", is
- * defined. */
-static void varied_warn(struct arena *arena, struct diag *diag, const struct source *model,
-                        const struct promela_pp_options *options, const char *define) {
+/* False after reporting that the files that were read only test whether the macro of `define`,
+ * "NAME=VALUE", is defined. */
+static bool check_varied(struct arena *arena, struct diag *diag, const struct source *model,
+                         const struct promela_pp_options *options, const char *define) {
   struct uses u = {
       arena_open_nested(arena), arena_text(arena, define, strcspn(define, "=")), {0}, false};
   scan(&u, model);
@@ -67,12 +67,13 @@ static void varied_warn(struct arena *arena, struct diag *diag, const struct sou
     scan_text(&u, options->define[i] + strcspn(options->define[i], "="));
   arena_close(u.arena);
   if (u.needs_value || test.source == NULL)
-    return;
-  diag_warning(diag, test,
-               "the model only tests whether %s is defined, so every value of --vary, also 0, "
-               "gives the same model",
-               u.name);
+    return true;
+  diag_error(diag, test,
+             "the model only tests whether %s is defined, so every value of --vary, also 0, "
+             "gives the same model",
+             u.name);
   diag_hint(diag, "write #if %s, or check the model with and without -D %s", u.name, u.name);
+  return false;
 }
 
 /* ---- parsing ---- */
@@ -307,7 +308,7 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
                                                 .n_appended = options->n_claim_files,
                                                 .reads_input = options->reads_input};
   struct arena *tokens;
-  const bool ok =
+  bool ok =
       promela_preprocess(arena, diag, source, pp_options, &p->text, &tokens) && parse_model(p);
   if (ok && options->mutations != NULL)
     list_mutations(p, pp_options, options->mutations);
@@ -315,8 +316,8 @@ struct promela_model *promela_read(struct arena *arena, struct diag *diag,
     model->preprocessed = promela_join(arena, p->text.at, p->text.n - 1, true);
   arena_close(tokens);
   for (uint32_t i = options->n_defines - options->n_fixed;
-       ok && !options->no_suspects && i < options->n_defines; i++)
-    varied_warn(arena, diag, source, &pp_options, options->define[i]);
+       ok && !options->is_tolerant && i < options->n_defines; i++)
+    ok = check_varied(arena, diag, source, &pp_options, options->define[i]);
   return ok ? model : NULL;
 }
 

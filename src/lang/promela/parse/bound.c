@@ -1,4 +1,4 @@
-/* bound.c - the names that binders and the parameters of `let` bind, and their uses.
+/* bound.c - the names that binders and the parameters of `let` bind.
  *
  * They are kept apart from variables, and are looked up first. A name is visible in the text of
  * its own call of an inline, and of the calls within that, but never in an argument from
@@ -31,30 +31,6 @@ struct promela_bound *promela_find_bound(struct promela_parser *p) {
   return b != NULL && b->let_depth == p->let_depth ? b : NULL;
 }
 
-/* A remote reference is resolved later, and so must its copy be. */
-static struct promela_expr *copy_of(struct promela_parser *p, const struct promela_expr *e) {
-  struct promela_expr *copy = ARENA_NEW(p->tree, struct promela_expr);
-  const bool is_remote = e->kind == PROMELA_REMOTE_LABEL || e->kind == PROMELA_REMOTE_VAR;
-  *copy = *e;
-  for (uint32_t i = p->fixups.n; is_remote && i-- > 0;)
-    if (p->fixups.at[i].expr == e) {
-      struct promela_fixup fixup = p->fixups.at[i];
-      fixup.expr = copy;
-      *ARENA_PUSH(p->arena, &p->fixups) = fixup;
-      break;
-    }
-  return copy;
-}
-
-struct promela_expr *promela_unknown(struct promela_parser *p, struct promela_position position,
-                                     const char *name) {
-  struct promela_expr *e = promela_new_expr(p, PROMELA_VARIABLE, position);
-  e->variable = ARENA_NEW(p->tree, struct promela_variable);
-  *e->variable =
-      (struct promela_variable){.name = name, .span = e->span, .type = e->type, .length = 1};
-  return e;
-}
-
 struct promela_expr *promela_with_form(struct promela_parser *p, struct promela_expr *e,
                                        enum ir_form_kind kind, const char *text) {
   struct promela_form *form = ARENA_NEW(p->tree, struct promela_form);
@@ -63,27 +39,6 @@ struct promela_expr *promela_with_form(struct promela_parser *p, struct promela_
   e->is_unrolled = true;
   if (kind != IR_COPY)
     e->is_joint = e->is_bound = e->is_in_macro = false;
-  return e;
-}
-
-struct promela_expr *promela_take_bound(struct promela_parser *p, struct promela_bound *bound) {
-  const struct promela_position position = p->token.position;
-  struct promela_expr *e;
-  promela_advance(p);
-  p->n_bound_uses++;
-  bound->is_wanted = true;
-  if (!bound->has_value) {
-    e = promela_unknown(p, position, bound->name->text);
-  } else if (bound->is_parameter) {
-    e = copy_of(p, bound->argument);
-    e->span = position.span;
-    e->parenthesised = true;
-    p->n_read += bound->n_tokens;
-  } else {
-    e = promela_new_expr(p, PROMELA_CONST, position);
-    e->value = bound->number;
-  }
-  e->is_bound = e->is_unrolled = true;
   return e;
 }
 

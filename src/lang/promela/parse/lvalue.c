@@ -159,11 +159,57 @@ static struct promela_expr *parse_variable(struct promela_parser *p, bool whole)
   return parse_path(p, e, begin, whole);
 }
 
+/* A remote reference is resolved later, and so must its copy be. */
+static struct promela_expr *copy_of(struct promela_parser *p, const struct promela_expr *e) {
+  struct promela_expr *copy = ARENA_NEW(p->tree, struct promela_expr);
+  const bool is_remote = e->kind == PROMELA_REMOTE_LABEL || e->kind == PROMELA_REMOTE_VAR;
+  *copy = *e;
+  for (uint32_t i = p->fixups.n; is_remote && i-- > 0;)
+    if (p->fixups.at[i].expr == e) {
+      struct promela_fixup fixup = p->fixups.at[i];
+      fixup.expr = copy;
+      *ARENA_PUSH(p->arena, &p->fixups) = fixup;
+      break;
+    }
+  return copy;
+}
+
+struct promela_expr *promela_unknown(struct promela_parser *p, struct promela_position position,
+                                     const char *name) {
+  struct promela_expr *e = promela_new_expr(p, PROMELA_VARIABLE, position);
+  e->variable = ARENA_NEW(p->tree, struct promela_variable);
+  *e->variable =
+      (struct promela_variable){.name = name, .span = e->span, .type = e->type, .length = 1};
+  return e;
+}
+
+/* Consumes a bound name, and returns what it stands for. */
+static struct promela_expr *take_bound(struct promela_parser *p, struct promela_bound *bound) {
+  const struct promela_position position = p->token.position;
+  struct promela_expr *e;
+  promela_advance(p);
+  p->n_bound_uses++;
+  bound->is_wanted = true;
+  if (!bound->has_value) {
+    e = promela_unknown(p, position, bound->name->text);
+  } else if (bound->is_parameter) {
+    e = copy_of(p, bound->argument);
+    e->span = position.span;
+    e->parenthesised = true;
+    p->n_read += bound->n_tokens;
+  } else {
+    e = promela_new_expr(p, PROMELA_CONST, position);
+    e->value = bound->number;
+  }
+  e->is_bound = e->is_unrolled = true;
+  return e;
+}
+
 /* The parameter of a `let` may stand for a variable, and so for any path in a dry pass. */
 static struct promela_expr *parse_bound(struct promela_parser *p, struct promela_bound *bound,
                                         bool whole) {
   const struct promela_position begin = p->token.position;
-  struct promela_expr *e = promela_take_bound(p, bound);
+  struct promela_expr *e = take_bound(p, bound);
   while (bound->is_parameter && !bound->has_value &&
          (promela_at(p, PROMELA_T_LBRACKET) || promela_at(p, PROMELA_T_DOT)))
     if (promela_take(p, PROMELA_T_DOT) ? !promela_expect(p, PROMELA_T_NAME, "of a field")

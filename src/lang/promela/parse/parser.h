@@ -409,6 +409,9 @@ struct promela_expr *promela_joint(struct promela_parser *, enum promela_expr_ki
                                    struct promela_expr *a, struct promela_expr *b);
 /* Returns false after reporting that the expression is too high. */
 bool promela_check_height(struct promela_parser *, const struct promela_expr *);
+/* In a dry pass: a variable that stands for a value which is not known. */
+struct promela_expr *promela_unknown(struct promela_parser *, struct promela_position,
+                                     const char *name);
 /* Parses {[ expr ]} into e->a and e->arguments. */
 bool promela_parse_indices(struct promela_parser *, struct promela_expr *e);
 /* Checks that an array with an index has one for each dimension. */
@@ -421,11 +424,6 @@ void promela_push_bound(struct promela_parser *, struct promela_bound *);
 void promela_pop_bound(struct promela_parser *);
 /* The bound name that the current token is, or NULL. */
 struct promela_bound *promela_find_bound(struct promela_parser *);
-/* Consumes that name, and returns what it stands for. */
-struct promela_expr *promela_take_bound(struct promela_parser *, struct promela_bound *);
-/* In a dry pass: a variable that stands for a value which is not known. */
-struct promela_expr *promela_unknown(struct promela_parser *, struct promela_position,
-                                     const char *name);
 /* Says that the expression, which must not be shared, stands for a form. Returns it. */
 struct promela_expr *promela_with_form(struct promela_parser *, struct promela_expr *,
                                        enum ir_form_kind, const char *text);

@@ -1,0 +1,290 @@
+#!/usr/bin/env python3
+"""The command line, end to end: binders, quantifiers, `let`, `any`, `each`, `initially` and unordered channels.
+
+    forms.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+
+The counts of tests/protocols are those of TLC on the same protocols.
+"""
+
+import sys
+from pathlib import Path
+
+from harness import huge, large, main
+
+UNREDUCED = ["--plan", "none", "--claim", "none", "--no-deadlock"]
+WAYS = [["--compiler", "tcc"], ["--compiler", "none"], ["--engine", "symbolic", "--reduce", "none"]]
+SMALL_RAFT = ["-D", "K=2", "-D", "T=1", "-D", "L=1"]
+BROADCAST = """mtype = { ASK, YES };
+chan net = [8] unordered of { mtype, byte, byte };
+bool asked[3], yes[3][3];
+active [3] proctype P() {
+end: do
+  :: d_step { !asked[_pid] -> asked[_pid] = true; each (q in P where q != _pid) { net!ASK, _pid, %s } }
+  :: any (q in P where q != _pid) d_step { net?ASK, q, eval(_pid) -> net!YES, _pid, q }
+  :: any (q in P where q != _pid) d_step { net?YES, q, eval(_pid) -> yes[_pid][q] = true }
+  od
+}
+ltl done { <> forall (p in P, q in P where p != q) { yes[p][q] } }
+"""
+LEADERS = """byte term[3]; bool leader[3];
+let leads(i) = leader[i] && term[i] > 0;
+active proctype P() { term[1] = 2; leader[1] = true; term[2] = 2; leader[2] = true; %s }
+"""
+UNIQUE = "forall (a : 0 .. 2, b : a+1 .. 2 where leads(a)) { !leads(b) }"
+
+
+def protocol(t, name):
+    return str(Path(t.source) / "tests" / "protocols" / f"{name}.pml")
+
+
+def states(t, *words, status=0):
+    return t.check(*words, status=status)["states"]["stored"]
+
+
+def count_everywhere(t, text):
+    """The unreduced count, on which the compiled code, the interpreter and the symbolic engine must agree."""
+    counts = {states(t, t.file("m.pml", text), *UNREDUCED, *way) for way in WAYS}
+    assert len(counts) == 1, (text, counts)
+    return counts.pop()
+
+
+def holds(t, declarations, condition):
+    t.run("check", t.file("m.pml", f"{declarations}\nactive proctype P() {{ assert({condition}) }}"))
+
+
+# ---- meaning ----
+
+def check_counts_of_protocols(t):
+    for name, expected in ("twophase", 288), ("paxos", 3921), ("ewd840", 302), ("allocator", 400), ("lamport", 10209):
+        assert states(t, protocol(t, name), *UNREDUCED) == expected, name
+    for name in "twophase", "paxos", "ewd840", "lamport":
+        t.run("check", protocol(t, name))
+        t.run("check", protocol(t, name), "-D", "BUG", status=1)
+
+
+@large
+def check_counts_of_larger_protocols(t):
+    for name, size, expected in [
+            ("twophase", "N=6", 50816), ("paxos", "K=4", 10321), ("ewd840", "N=5", 7742), ("ewd840", "N=6", 36990),
+            ("allocator", "C=4", 2304)]:
+        for way in WAYS[0], WAYS[2]:
+            assert states(t, protocol(t, name), "-D", size, *UNREDUCED, *way) == expected, (name, size, way)
+    assert states(t, protocol(t, "lamport"), "-D", "TOP=5", *UNREDUCED) == 270115
+
+
+@huge
+def check_the_largest_count(t):
+    assert states(t, protocol(t, "lamport"), "-D", "TOP=6", *UNREDUCED) == 724274
+
+
+def check_values_of_quantifiers(t):
+    holds(t, "byte a[3] = { 0, 5, 7 }; let twice(x) = 2 * x; byte b[twice(2)];", " && ".join([
+        "count (i : 0 .. 2) { a[i] } == 2", "sum (i : 0 .. 2 where a[i] > 5) { a[i] + i } == 9",
+        "forall (i : 1 .. 0) { false }", "!exists (i : 1 .. 0) { true }",
+        "exists (i : 0 .. 9) { a[i] == 5 }", "!forall (i : 0 .. 9) { a[i] < 7 }",
+        "sum (i : 0 .. 2, j : i .. 2) { 1 } == 6", "twice(1 + 2) == 6", "b[3] == 0",
+        "forall (i : 0 .. 3 where i < 3 && a[i] > 0) { 7 / a[i] }"]))
+
+
+def check_each_index_is_checked(t):
+    for index in "0][3", "2][0", "1][0 - 1":
+        text = f"byte m[2][3], z; active proctype P() {{ m[z + {index} + z] = 1 }}"
+        assert t.check(t.file("m.pml", text), status=1)["error"]["kind"] == "model-error", index
+
+
+def check_names_are_not_captured(t):
+    t.run("check", t.file("m.pml", """byte m[2][2];
+inline mark(row) { each (i : 0 .. 1) { m[row][i] = 1 + row } }
+active proctype P() { each (i : 0 .. 1) { mark(i) }; assert(m[0][1] == 1 && m[1][0] == 2) }"""))
+    for text, says in [("byte i; init { each (i : 0 .. 1) { skip } }", "'i' is already a variable"),
+                       ("let f = i; init { each (i : 0 .. 1) { f } }", "'i'"),
+                       ("let f(x) = f(x); init { skip }", "'f'")]:
+        t.error("check", t.file("m.pml", text), says=says)
+
+
+def check_families(t):
+    assert count_everywhere(t, "byte x; active proctype P() { do :: any (i : 0 .. 4 where i == x + 1) x = i od }") == 5
+    assert count_everywhere(t, "byte x; active [3] proctype P() { do :: any (i in P where i != _pid) x = i od }") == 3
+    t.run("check", t.file("m.pml", """byte x = 9, a[3];
+active proctype P() {
+  if :: any (i : 0 .. 2 where i == x) assert(false) :: any (i : 1 .. 0) assert(false) :: else fi;
+  each (i : 0 .. 2 where i == 0 || a[i - 1] == 1) { a[i] = 1 + i };
+  assert(a[1] == 2 && a[2] == 0)
+}"""))
+
+
+def check_what_is_refused(t):
+    for body, says in [("d_step { skip; if :: any (i : 0 .. 1) x = i fi }", "always take its first value"),
+                       ("if :: any (i : 0 .. 1) else fi", "'else' cannot follow 'any'"),
+                       ("each (i : 0 .. 1) { L: skip }", "label"),
+                       ("each (i : 0 .. 1) { byte y }", "declar"),
+                       ("each (i : 0 .. x) { skip }", "must be a constant"),
+                       ("if :: any (i : 0 .. 1 where x > i) c!i fi", "must begin with a condition or an assignment"),
+                       ("d_step { skip; c?x }", "can open a d_step"),
+                       ("run P(); assert(forall (p in P) { x != p })", "active")]:
+        text = f"byte x; chan c = [2] unordered of {{ byte }};\nactive proctype P() {{ {body} }}"
+        t.error("check", t.file("m.pml", text), says=says)
+    t.error("check", t.file("m.pml", "bit a[2]; let own = a[_pid]; active [2] proctype P() { own }\nltl { [] !own }"),
+            says="_pid")
+
+
+def check_spin_refuses_the_forms(t):
+    for text in ["init { assert(forall (i : 0 .. 1) { i < 2 }) }", "let f = 1; init { f }", "byte m[2][2]; init { skip }",
+                 "init { if :: any (i : 0 .. 1) skip fi }", "init { each (i : 0 .. 1) { skip } }",
+                 "byte x; initially { x = 1 } init { skip }", "chan c = [1] unordered of { bit }; init { skip }"]:
+        t.run("check", t.file("m.pml", text))
+        done = t.run("spin", "-a", "m.pml", status=None)
+        assert done.returncode != 0 and "Spin has no" in done.stdout + done.stderr, text
+
+
+def check_the_size_is_limited(t):
+    for text, word in [("assert(forall (i : 0 .. 2000000000) { x != i })", "forall"),
+                       ("each (i : 0 .. 999, j : 0 .. 999) { x = i + j }", "each")]:
+        t.error("check", t.file("m.pml", f"int x; init {{ {text} }}"), says=f"this '{word}' unrolls the model")
+    lets = "".join(f"let f{i + 1}(a) = f{i}(a + a);\n" for i in range(40))
+    t.error("check", t.file("m.pml", f"int x; let f0(a) = a;\n{lets}init {{ f40(x) }}"), says="this 'f40' unrolls")
+
+
+# ---- unordered channels ----
+
+def check_a_receive_takes_each_distinct_message(t):
+    text = "chan c = [4] unordered of { bit, byte }; byte x;\n" \
+           "active proctype P() { d_step { c!1, 7; c!0, 9; c!3, 263; c!1, 2 }; c?%s; end: false }"
+    assert count_everywhere(t, text % "1, x") == 4
+    assert count_everywhere(t, text % "<_, x>") == 5
+    for way in WAYS[:2]:
+        assert t.check("m.pml", *UNREDUCED, *way)["events"] == 4, way
+
+
+def check_a_variable_may_hold_either_kind_of_channel(t):
+    text = """chan bag = [2] unordered of { byte }, queue = [2] of { byte }, meet = [0] of { byte }; byte got;
+proctype Take(chan c) { c?got; end: false }
+init { %s; end: false }"""
+    for start, outcomes in [("atomic { bag!2; bag!1; run Take(bag) }", 2),
+                            ("atomic { queue!2; queue!1; run Take(queue) }", 1)]:
+        assert count_everywhere(t, text % start) == 2 + outcomes
+    assert count_everywhere(t, text % "run Take(meet); meet!5") == 3
+
+
+def check_symmetry_with_unordered_channels(t):
+    t.file("m.pml", BROADCAST % "q")
+    assert states(t, "m.pml", *UNREDUCED) == 1000
+    answer = t.check("m.pml", "--reduce", "symmetry", "--check", "symmetry", "--claim", "none")
+    assert answer["symmetry"]["order"] == 6 and answer["states"]["stored"] < 250, answer
+    t.run("check", "m.pml", "--reduce", "symmetry", "--ltl", "[] !yes[1][0] || [] !yes[0][1]", status=1)
+    t.file("m.pml", BROADCAST % "(_pid == 0 -> 1 : q)")
+    assert "(6 renamings)" not in t.run("info", "m.pml").stdout
+
+
+@large
+def check_raft(t):
+    assert states(t, protocol(t, "raft"), *SMALL_RAFT, "--claim", "none", "--reduce", "dead") == 61653
+    assert states(t, protocol(t, "raft"), *SMALL_RAFT, "--claim", "none", "--reduce", "dead,symmetry") < 61653 / 5.9
+    for size in [], ["-D", "K=2", "-D", "T=1"], ["-D", "T=4", "-D", "L=1", "-D", "ELECTED"]:
+        assert "symmetry    permutations of server[0] to server[2]" in t.run("info", protocol(t, "raft"), *size).stdout
+
+
+def check_predecessors(t):
+    t.file("m.pml", """chan c = [3] unordered of { byte }; byte x; bit mode;
+initially { if :: mode = 1; c!2 :: skip fi }
+active proctype P() { do :: c!1 + mode :: c!0 :: c?x od }""")
+    expected = states(t, "m.pml", *UNREDUCED)
+    assert t.check("m.pml", *UNREDUCED, "--forget", "pseudo-root")["states"]["visited"] == expected
+
+
+# ---- initial states ----
+
+def check_initial_states(t):
+    text = "byte x, same; chan c = [2] of { byte };\ninitially { %s }\nactive proctype P() { byte y = x; end: false }"
+    for start, n in [("skip", 1), ("select (x : 1 .. 5); same = 3", 5), ("byte i; select (i : 0 .. 9); x = i / 5", 2),
+                     ("do :: c!0 :: c!1 :: break od", 7), ("do :: x = (x + 1) % 4 :: break od", 4)]:
+        assert count_everywhere(t, text % start) == n, start
+        t.run("check", "m.pml", "--invariant", "P:y == x")
+
+
+def check_no_property_sees_the_declared_values(t):
+    t.file("m.pml", """byte x; bit done;
+initially { select (x : 1 .. 3) }
+active proctype P() { x != 2 -> done = 1 }""")
+    for way in [[], *WAYS, ["--reduce", "auto"]]:
+        t.run("check", "m.pml", "--ltl", "[] (x > 0)", "--ltl", "(x != 2) -> <> done", *way)
+        for words in ["--ltl", "<> done"], []:
+            report = t.run("check", "m.pml", "--trail", "t.trail", "--force", *words, *way, status=1).stdout
+            assert "x = 2" in report and "x = 2" in t.run("trail", "m.pml", "t.trail").stdout, (words, way)
+
+
+def check_errors_of_initially(t):
+    for start, says in [("select (x : 0 .. 2); x > 0", "'initially' blocks"), ("x = 1 / x", "division by zero"),
+                        ("select (x : 0 .. 2); assert(x < 2)", "an assertion fails"), ("do :: x++ od", "never ends")]:
+        t.file("m.pml", f"byte x; initially {{ {start} }}\nactive proctype P() {{ x++ }}")
+        for way in [[], *WAYS]:
+            assert says in t.run("check", "m.pml", *way, status=1).stdout, (start, way)
+        assert says in t.run("trail", "m.pml", "m.trail").stdout
+    t.file("m.pml", "byte x; initially { select (x : 0 .. 2) }\nactive proctype P() { byte y = 2 / (x - 1) }")
+    assert "x = 1" in t.run("check", "m.pml", status=1).stdout
+
+
+def check_commands_that_need_one_initial_state(t):
+    t.file("m.pml", 'byte x; initially { select (x : 0 .. 2) }\nactive [2] proctype P() { x++; printf("a\\n") }')
+    t.error("cover", "m.pml", "-o", "runs", says="one initial state")
+    t.error("check", "m.pml", "--memory-model", "tso", says="can neither choose")
+
+
+# ---- reports ----
+
+def check_a_failed_forall_names_its_values(t):
+    t.file("m.pml", LEADERS % "skip")
+    t.file("a.pml", LEADERS % f"assert({UNIQUE})")
+    for words in ["a.pml"], ["m.pml", "--invariant", UNIQUE], ["m.pml", "--ltl", f"[] {UNIQUE}"]:
+        report = t.run("check", *words, status=1).stdout
+        assert "where forall fails for a = 1, b = 2: leads(1) is true, leader[1] = 1" in report, report
+        assert UNIQUE in report and "leader[0]" not in report, report
+    report = t.run("check", t.file("b.pml", LEADERS % UNIQUE), status=1).stdout
+    assert f"{UNIQUE} is false: forall fails for a = 1, b = 2" in report, report
+    t.run("check", "m.pml", "--reachable", "count (i : 0 .. 2) { leads(i) } == 2")
+    t.error("check", "m.pml", "--invariant", "forall (i : 0 .. 2) { <> leads(i) }", says="--ltl")
+
+
+def check_steps_show_the_text_and_the_values(t):
+    t.file("m.pml", "byte a[3]; active proctype P() { do :: any (i : 1 .. 2) a[i]++; assert(a[2] == 0) od }")
+    assert "a[i]++ (with i = 2)" in t.run("check", "m.pml", status=1).stdout
+
+
+def check_a_large_forall_is_divided(t):
+    t.file("m.pml", """#ifndef LAST
+#define LAST 39
+#endif
+byte at; active proctype P() { do :: at = (at + 1) % 40 od }
+ltl round { forall (i : 0 .. 39) { [] (at == i -> <> (at + 100 == (i < 39 -> 100 + i + 1 : 100 + LAST))) } }""")
+    assert [c["name"] for c in t.check("m.pml")["claims"][1:]] == [f"round/{i + 1}" for i in range(40)]
+    report = t.run("check", "m.pml", "-D", "LAST=50", "--claim", "round", status=1).stdout
+    assert "ltl round/40 does not hold for i = 39" in report, report
+    assert "for i = 39" in t.run("trail", "m.pml", "m.trail").stdout
+
+
+def check_a_message_about_copies_needs_all_of_them(t):
+    text = """byte a[3];
+active proctype P() { do :: any (i : 0 .. 2) d_step { a[i] < %s -> a[i]++ } :: skip od }
+ltl p { [] forall (i : 0 .. 2) { a[i] > 1 -> a[i] == 2 } }"""
+    done = t.run("check", t.file("m.pml", text % "i"))
+    assert "vacuous" not in done.stdout and "unreached" not in done.stdout and not done.stderr, done
+    assert "the premise 'a[i] > 1' is never true" in t.run("check", t.file("m.pml", text % "1")).stdout
+    assert t.run("check", t.file("m.pml", text % "0")).stdout.count("a[i]++") == 1
+    done = t.run("check", t.file("m.pml", "byte x; init { each (i : 0 .. 5) { x = 300 }; each (i : 1 .. 0) { x++ } }"))
+    assert done.stderr.count("warning") == 2 and "this range has no values" in done.stderr, done.stderr
+    assert not t.run("check", protocol(t, "ewd840")).stderr
+
+
+def check_mutants_change_the_text(t):
+    t.file("m.pml", """byte a[2];
+let low(i) = a[i] < 2;
+active proctype P() { end: do :: any (i : 0 .. 1) d_step { low(i) && exists (k : 0 .. 1 where k != i && a[k] < 9) { true }
+  -> a[i]++ } od }
+ltl p { [] (a[0] < 4) }""")
+    report = t.run("mutate", "m.pml", status=None).stdout
+    for mutant in "move the boundary of 'a[i] < 2' to '<=' in the let low", "remove 'a[i]++'", "drop the operand 'k != i'":
+        assert report.count(mutant) == 1, (mutant, report)
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
