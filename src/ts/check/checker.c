@@ -80,12 +80,29 @@ void check_describe(const struct ts_shape *shape, const char *what, uint32_t act
     check_append_state(shape, state, text, CHECK_SENTENCE);
 }
 
+static bool is_same_statement(const struct ts_statement *a, const struct ts_statement *b) {
+  return a->from == b->from && a->to == b->to && strcmp(a->text, b->text) == 0;
+}
+
+/* A receive from an unordered channel has an entry for each position of its message, and a
+ * renaming changes that position. So any of these consecutive entries counts. */
+static bool is_reached(const struct ts_notes *notes, const uint8_t *reached, uint32_t i) {
+  const struct ts_statement *s = notes->statement;
+  uint32_t k = i;
+  while (k > 0 && is_same_statement(&s[k - 1], &s[i]))
+    k--;
+  for (; k < notes->n_statements && is_same_statement(&s[k], &s[i]); k++)
+    if (reached[k])
+      return true;
+  return false;
+}
+
 /* A reduced search may keep an ended process, and so never execute its end. */
 bool check_find_unreached(const struct ts_notes *notes, const uint8_t *executed,
                           const uint8_t *reached, char text[CHECK_SENTENCE]) {
   for (uint32_t i = 0; i < notes->n_statements; i++) {
     const struct ts_statement *s = &notes->statement[i];
-    if (!executed[i] || reached[i] || s->is_end)
+    if (!executed[i] || s->is_end || is_reached(notes, reached, i))
       continue;
     snprintf(text, CHECK_SENTENCE, "the search has missed the statement '%.80s' (%.180s:%u)",
              s->text, s->position.file == NULL ? "" : s->position.file, s->position.line);

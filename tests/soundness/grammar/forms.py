@@ -213,12 +213,12 @@ class Forms:
                           lambda: self.sequence(word, lambda: self.receive(self.r.choice(self.buffers())))))
 
     def option(self):
-        talks = bool(self.channels)
+        talks, word = bool(self.channels), self.r.choice(["d_step", "atomic"])
         return self.pick(
             (1, lambda: f":: {statement(self.local_step())}"), (3, lambda: self.family(self.local_step)),
             (0.5, lambda: self.family(lambda: self.family(self.local_step, "cp")[3:], "cp")),
             (0.7, lambda: f":: {self.each(self.assignment)}"),
-            (0.7, lambda: f":: {self.sequence(self.r.choice(['d_step', 'atomic']), lambda: self.each(self.assignment))}"),
+            (0.7, lambda: f":: {self.sequence(word, lambda: self.each(self.assignment))}"),
             (2 * talks, lambda: f":: {self.channel_step()}"), (3 * talks, lambda: self.family(self.channel_step, "cp")),
             (talks, lambda: f":: {self.each(self.message, 'cp')}"))
 

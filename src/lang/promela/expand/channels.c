@@ -161,7 +161,7 @@ static bool reads(const struct promela_expr *e, const struct promela_variable *v
   return e->variable == v || reads(e->a, v) || reads(e->b, v) || reads(e->c, v);
 }
 
-/* The channel is rotated while its expression and those of eval() are evaluated. */
+/* The channel's expression is evaluated again after the receive, to rotate it back. */
 static void check_rotation(struct expand_writer *w, const struct promela_stmt *stmt) {
   for (uint32_t i = 0; i < stmt->arguments.n; i++) {
     const struct promela_expr *e = stmt->arguments.at[i];
@@ -171,29 +171,35 @@ static void check_rotation(struct expand_writer *w, const struct promela_stmt *s
   }
 }
 
-/* The hidden variables are written before they are read, within one d_step. */
+static void rotate_while(struct expand_writer *w, const char *condition, const char *turn) {
+  expand_line(w, "do");
+  expand_line(w, ":: %s ->", condition);
+  expand_line(w, "   %s", turn);
+  expand_line(w, ":: else -> break");
+  expand_line(w, "od;");
+}
+
+/* The added variables are 0 between steps, so they add no states. */
 static void take_chosen(struct expand_writer *w, const struct promela_stmt *stmt,
                         const struct promela_channel *c) {
   const char *channel = expand_value(w, stmt->a), *position = position_variable(w);
   const char *turns = expand_helper(w, false, "hidden int", "bag_turns", "");
   const char *targets = expand_targets(w, &stmt->arguments), *fields = "";
+  const char *resets = EXPAND_TEXT(w, "%s = 0; %s = 0", position, turns);
   check_rotation(w, stmt);
-  for (uint32_t i = 0; i < c->n_scalars; i++)
-    fields = expand_join(
-        w, fields, ", ",
-        expand_helper(w, false, "hidden int", EXPAND_TEXT(w, "bag_field%u", i), ""));
-  const char *turn = EXPAND_TEXT(w, "%s?%s; %s!%s", channel, fields, channel, fields);
-  expand_line(w, "%s = 0;", turns);
-  expand_line(w, "do");
-  expand_line(w, ":: %s < %s || !(%s?[%s]) -> %s; %s++", turns, position, channel, targets,
-              turn, turns);
-  expand_line(w, ":: else -> break");
-  expand_line(w, "od;");
+  for (uint32_t i = 0; i < c->n_scalars; i++) {
+    const char *field = expand_helper(w, false, "hidden int", EXPAND_TEXT(w, "bag_%u", i), "");
+    fields = expand_join(w, fields, ", ", field);
+    resets = EXPAND_TEXT(w, "%s; %s = 0", resets, field);
+  }
+  const char *turn =
+      EXPAND_TEXT(w, "%s?%s; %s!%s; %s++", channel, fields, channel, fields, turns);
+  rotate_while(w, EXPAND_TEXT(w, "%s < %s || !(%s?[%s])", turns, position, channel, targets),
+               turn);
   expand_line(w, "%s = %s %% len(%s);", turns, turns, channel);
   expand_line(w, stmt->peek ? "%s?<%s>;" : "%s?%s;", channel, targets);
-  expand_line(w, "do :: %s < len(%s) -> %s; %s++ :: else -> break od;", turns, channel, turn,
-              turns);
-  expand_line(w, "%s = 0", position);
+  rotate_while(w, EXPAND_TEXT(w, "%s < len(%s)", turns, channel), turn);
+  expand_line(w, "%s", resets);
 }
 
 /* ---- all operations ---- */

@@ -203,6 +203,8 @@ static const char *access(struct expand_writer *w, const struct promela_expr *e)
     int32_t value;
     const struct promela_expr *index = index_of(e, i);
     const char *own = index == NULL ? "0" : expand_value(w, index);
+    if (index != NULL && index->variable == v) /* Spin refuses a[a[i]] */
+      own = EXPAND_TEXT(w, "0 + %s", own);
     text = EXPAND_TEXT(w, "%s[%s]", expand_join(w, text, ".", i == 0 ? "" : w->element),
                        is_within(index, v->extent[i], &value) ? own : guarded_index(w, own));
   }

@@ -38,7 +38,8 @@ bool expand_statements(struct expand_writer *w, const struct promela_sequence *s
       continue;
     expand_put(w, separator == NULL ? "" : separator);
     write_stmt(w, stmt);
-    const bool is_guard = stmt->kind == PROMELA_EXPR || stmt->kind == PROMELA_ELSE;
+    const bool is_guard = stmt->kind == PROMELA_ELSE ||
+                          (stmt->kind == PROMELA_EXPR && stmt->a->kind != PROMELA_RUN);
     separator = separator == NULL && is_guard ? " ->" : ";";
   }
   return separator != NULL;
@@ -80,14 +81,16 @@ static bool needs_braces(const struct expand_writer *w, const struct promela_stm
   const struct promela_stmt *first = first_of(block->body);
   if (w->in_d_step)
     return false;
-  if (block->kind != PROMELA_BLOCK || first == NULL || block->labels.n > 0 || first->labels.n > 0)
+  if (block->kind != PROMELA_BLOCK || first == NULL || block->labels.n > 0 ||
+      first->labels.n > 0)
     return true;
   for (uint32_t i = 0; i < block->body->n; i++) {
     const struct promela_stmt *stmt = block->body->at[i];
     if (is_skip(stmt) || stmt->kind == PROMELA_PRINTF || stmt->kind == PROMELA_PRINTM)
       return true;
   }
-  return first->kind == PROMELA_DO || (first->kind >= PROMELA_BLOCK && first->kind <= PROMELA_ELSE);
+  return first->kind == PROMELA_DO ||
+         (first->kind >= PROMELA_BLOCK && first->kind <= PROMELA_ELSE);
 }
 
 /* ---- labels ---- */

@@ -204,7 +204,7 @@ static void parse_initially(struct promela_parser *p) {
 }
 
 static bool claim_exists(const struct promela_parser *p, const char *name) {
-  for (uint32_t i = 0; i < p->model->proctypes.n; i++)
+  for (uint32_t i = 0; i < p->proctype->index; i++)
     if (p->model->proctypes.at[i]->kind == PROMELA_NEVER &&
         strcmp(p->model->proctypes.at[i]->name, name) == 0)
       return true;

@@ -1,0 +1,151 @@
+#!/usr/bin/env python3
+"""The command line, end to end: `cairn expand`. soundness/grammar/expanded.py compares its output with Spin.
+
+    expand.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+"""
+
+import json
+import sys
+from pathlib import Path
+
+from harness import large, main
+
+UNREDUCED = ["--plan", "none", "--claim", "none", "--keep-going", "--max-states", "20000"]
+BAG = "chan c = [2] unordered of { byte }; byte x;\n"
+
+
+def expand(t, model, *words):
+    """The output, which must be plain Promela."""
+    text = t.run("expand", model, *words).stdout
+    t.run("spin", "-a", t.file("plain.pml", text))
+    return text
+
+
+def result(t, *words):
+    done = t.run("check", "--json", "-", "--trail", "/dev/null", *UNREDUCED, *words, status=None)
+    answer = json.loads(done.stdout)
+    return answer["verdict"], answer["states"]["stored"]
+
+
+def same(t, text, more=0):
+    """Checks that the expansion has the model's verdict and `more` further states, and returns it."""
+    plain = expand(t, t.file("m.pml", text))
+    verdict, states = result(t, "m.pml")
+    assert verdict in ("verified", "violated") and result(t, "plain.pml") == (verdict, states + more), plain
+    return plain
+
+
+def check_protocols(t):
+    for name, words, states in (("twophase", [], 288), ("ewd840", [], 303), ("allocator", ["--vary", "C=4"], 2304),
+                                ("paxos", ["-D", "K=4"], 10321)):
+        expand(t, str(Path(t.source, "tests", "protocols", f"{name}.pml")), *words)
+        assert result(t, "plain.pml")[1] == states, name
+
+
+@large
+def check_plain_models(t):
+    for path in sorted(Path(t.source, "tests", "cases").glob("*.pml")):
+        verdict, states = result(t, str(path))
+        if verdict != "rejected":
+            t.file("plain.pml", t.run("expand", str(path)).stdout)
+            assert result(t, "plain.pml") == (verdict, states), path
+
+
+def check_each_index_is_checked(t):
+    for declarations in ("byte a[2][2]; init { byte i = 2; %s }", "init { byte a[2][2], i = 2; %s }",
+                         "byte a[2][2] = { 1, 2, 3 }; init { byte i = 2; %s }"):
+        same(t, declarations % "a[0][i] = 1")
+        assert result(t, "plain.pml")[0] == "violated"
+
+
+def check_names_of_inlines(t):
+    plain = same(t, """byte t;
+inline wait(v) { byte t = v; again: if :: t > 0 -> t--; goto again :: else fi }
+active proctype P() { wait(2); t++; wait(t) }
+ltl f { <> P@again }
+""")
+    assert "byte t_2;" in plain and "byte t_3;" in plain and "P@again || P@again_2" in plain, plain
+
+
+def check_claim_with_the_default_name(t):
+    assert "never never_0 {" in same(t, "bit x; init { x = 1 } never { do :: x == 0 od }")
+
+
+def check_late_declarations(t):
+    same(t, """typedef T { byte f = 3; chan k };
+init { do :: skip; byte a[2] = 1; T s; assert(a[1] == 1 && s.f == 3); a[1]++; s.f++ od }""")
+
+
+def check_where_on_a_rendezvous(t):
+    plain = same(t, """chan c[2] = [0] of { byte }; byte got[3];
+active [3] proctype P() { end: do :: any (j : 0 .. 1 where j < _pid) c[_pid - j - 1]!_pid
+  :: any (j : 0 .. 1 where j == _pid) c[j]?got[j] od }""")
+    assert "no_receiver" in plain and "no_sender" in plain
+
+
+def check_unordered_channels(t):
+    same(t, """typedef M { bit b; short s }; chan c = [3] unordered of { M, byte };
+proctype R(chan from) { M m; byte x; end: do :: from?m, x :: d_step { from?<1, _, x>; x++ } od }
+init { M m; run R(c); c!m, 257; m.b = 1; c!m, 2; c!3, 65535, 1; c!m, 0 }""")
+
+
+def check_initially(t):
+    plain = same(t, """byte g; chan c = [1] of { byte };
+initially { byte k = 1; if :: any (i : 0 .. 2) g = i + k fi; c!g }
+active [2] proctype P() provided (g > 0) { byte x = g; assert(x == g && c?[eval(x)]); end: x == 9 }
+init { assert(_pid == 2) }
+ltl set { g > 0 && P[0]:x == g }
+ltl next_too { X (g > 0) }
+never { g == 0 }
+""", 1)
+    assert "active proctype P_0()" in plain and "run init_process();" in plain
+    t.run("check", "plain.pml")
+
+
+def check_formulas_that_spin_cannot_read(t):
+    model = "byte a[200], x; init { x = 1; a[199] = 1 }\nltl f { %s }\n"
+    for formula, status in (("[] forall (i : 0 .. 199) { a[i] == 0 }", 1), ("[] ((x > 0 -> 2 : x) != 1)", 0),
+                            ("X (x == 1)", 0), ("[] forall (i : 0 .. 198) { a[i] == 0 }", 0)):
+        assert "never f {" in expand(t, t.file("m.pml", model % formula))
+        t.run("check", "--force", "plain.pml", status=status)
+
+
+def check_embedded_c_is_copied(t):
+    t.file("m.pml", "c_decl { int n; }\nbyte x; init { c_code [n == 0] { now.x = 1; } }")
+    plain = t.run("expand", "m.pml").stdout
+    assert "int n;" in plain and "now.x = 1;" in plain, plain
+
+
+def check_refusals(t):
+    for text, says in (
+            (BAG + "init { xs c; c!1 }", "'xs' on an unordered channel"),
+            (BAG + "chan d = [2] of { byte }; proctype P(chan k) { k?x } init { run P(c) }", "only at run time"),
+            (BAG + "init { c!1 } trace { c!1 }", "a trace of an unordered channel"),
+            ("byte x; chan c[2] = [2] unordered of { byte }; init { c[x]?x }", "changes which unordered channel"),
+            ("byte x; initially { x = 1 } init priority 2 { x++ }", "priorities together with 'initially'"),
+            ("byte x; chan c[2] = [0] of { bit }; init { x++; if :: any (i : 0 .. 0 where i == _pid) c[x]!1 fi }",
+             "a rendezvous whose channel depends on the state"),
+            ("byte x; init { atomic { L: x++; if :: x < 3 -> goto L :: else fi } }", "its own atomic sequence")):
+        done = t.error("expand", t.file("m.pml", text), says=says)
+        assert done.stdout == "" and "m.pml:" in done.stderr
+    t.error("expand", str(Path(t.source, "models", "leader.dve")), says="only Promela models")
+
+
+def check_skipped_round_waits_for_nothing(t):
+    """The test of a round that opens an option is no `else`, which would wait for the options before it."""
+    same(t, "bit a[2]; byte x; init { if :: x = 5 :: each (i : 0 .. 1 where a[i]) { x++ } fi; assert(x == 5) }")
+    assert result(t, "m.pml")[0] == "violated"
+
+
+def check_audit_of_renamed_positions(t):
+    """Under symmetry, the search may take a message only from the other position of the channel."""
+    answer = t.check(t.file("m.pml", """chan c = [2] unordered of { byte, byte };
+active [2] proctype P() {
+  if :: each (i : 0 .. 1 where i == _pid) { c?1, _ } :: c!1, _pid fi;
+  if :: skip :: c!0, _pid fi
+}"""), "--plan-after", "1", "--threads", "1", "--no-deadlock")
+    assert answer["symmetry"]["applied"]
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
