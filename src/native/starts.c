@@ -16,7 +16,7 @@
 #include <string.h>
 #include <xxhash.h>
 
-enum { BATCH = 64, MAX_STATES = 16 * IR_MAX_STARTS };
+enum { BATCH = 64, MAX_CHAIN = 64, MAX_STEPS = 16 * IR_MAX_STARTS };
 
 /* ---- sets of byte strings ---- */
 
@@ -48,15 +48,15 @@ static void add_row(struct arena *arena, struct rows *rows, struct row row) {
 struct setup {
   struct ir_model *model;
   const struct ts *ts;
-  struct arena *arena; /* temporary */
-  struct ts_batch batch;
-  uint8_t *state;
+  struct arena *arena;          /* temporary */
+  struct ts_batch batch, ahead; /* the events of `parent`, and of `state` */
+  uint8_t *parent, *state;
+  uint32_t n_steps;
   struct rows states, outcomes; /* an outcome is a state without its hidden variables */
 };
 
-static const uint8_t *load(struct setup *s, struct row row) {
+static void load(struct setup *s, struct row row) {
   ts_copy(s->ts->shape, s->state, row.at, row.length);
-  return s->state;
 }
 
 static int32_t value_at(const struct setup *s, const uint8_t *state, uint32_t slot) {
@@ -102,39 +102,68 @@ static void fail_blocked(struct setup *s, uint32_t length) {
   fail(s, length, ir_position(span), "'initially' blocks");
 }
 
-static void expand(struct setup *s, struct row row) {
+static bool has_ended(const struct setup *s) {
   const struct ir_model *setup = s->model->starts.setup;
-  struct ts_events e = ts_events_of(s->ts, load(s, row), row.length, &s->batch);
-  uint32_t fault;
-  if (ts_code(s->ts)->violated(s->ts, s->state, row.length, 0, &fault) < setup->n_properties) {
-    fail_with(s, row.length, fault);
-    return;
-  }
-  while (s->model->starts.fault == NULL && ts_events_next(&e))
-    if (e.edge->kind != TS_FINE)
-      fail_with(s, row.length, e.edge->fault);
-    else
-      add_row(s->arena, &s->states, (struct row){e.row, e.edge->length});
-  if (e.n_fired == 0 && setup->live_varies && value_at(s, s->state, setup->live_slot) == 0)
-    add_outcome(s, row.length);
-  else if (e.n_fired == 0)
-    fail_blocked(s, row.length);
+  return setup->live_varies && value_at(s, s->state, setup->live_slot) == 0;
 }
 
-/* False if there are too many states or outcomes. */
-static bool search(struct setup *s) {
+/* Follows the current state for as long as it has just one event. Stores the state at which
+ * that ends, unless it is an outcome. A loop ends it too, after MAX_CHAIN steps. */
+static void follow(struct setup *s, uint32_t length) {
+  for (uint32_t i = 0; i < MAX_CHAIN && !has_ended(s); i++) {
+    s->n_steps++;
+    struct ts_events e = ts_events_of(s->ts, s->state, length, &s->ahead);
+    if (!ts_events_next(&e) || e.status != TS_DONE || e.n_left > 0 || e.edge->kind != TS_FINE)
+      break;
+    length = e.edge->length;
+    load(s, (struct row){e.row, length});
+  }
+  if (has_ended(s))
+    add_outcome(s, length);
+  else
+    add_row(s->arena, &s->states, (struct row){s->state, length});
+}
+
+static void expand(struct setup *s, struct row row) {
+  ts_copy(s->ts->shape, s->parent, row.at, row.length);
+  struct ts_events e = ts_events_of(s->ts, s->parent, row.length, &s->batch);
+  while (ts_events_next(&e)) {
+    load(s, e.edge->kind == TS_FINE ? (struct row){e.row, e.edge->length} : row);
+    if (e.edge->kind != TS_FINE) {
+      fail_with(s, row.length, e.edge->fault);
+      return;
+    }
+    follow(s, e.edge->length);
+  }
+  if (e.n_fired == 0) {
+    load(s, row);
+    fail_blocked(s, row.length);
+  }
+}
+
+static struct ts_batch new_batch(const struct setup *s, uint32_t capacity) {
   const uint32_t stride = ts_stride(s->ts->shape);
-  s->state = arena_alloc(s->arena, stride + 8u);
-  s->batch = (struct ts_batch){.edge = ARENA_ARRAY(s->arena, BATCH, struct ts_edge),
-                               .rows = arena_array(s->arena, BATCH, stride + 8u),
-                               .stride = stride,
-                               .capacity = BATCH};
-  add_row(s->arena, &s->states,
-          (struct row){s->state, ts_code(s->ts)->initial(s->ts, 0, s->state)});
+  return (struct ts_batch){.edge = ARENA_ARRAY(s->arena, capacity, struct ts_edge),
+                           .rows = arena_array(s->arena, capacity, stride + 8u),
+                           .stride = stride,
+                           .capacity = capacity};
+}
+
+/* False if there are too many steps or outcomes. */
+static bool search(struct setup *s) {
+  uint32_t fault;
+  s->state = arena_alloc(s->arena, ts_stride(s->ts->shape) + 8u);
+  s->parent = arena_alloc(s->arena, ts_stride(s->ts->shape) + 8u);
+  s->batch = new_batch(s, BATCH);
+  s->ahead = new_batch(s, 2);
+  const uint32_t length = ts_code(s->ts)->initial(s->ts, 0, s->state);
+  add_row(s->arena, &s->states, (struct row){s->state, length});
+  if (ts_code(s->ts)->violated(s->ts, s->state, length, 0, &fault) < s->ts->shape->n_properties)
+    fail_with(s, length, fault); /* in the initial value of a local */
   for (uint32_t i = 0; i < s->states.n && s->model->starts.fault == NULL; i++) {
     arena_poll(s->arena);
     expand(s, s->states.at[i]);
-    if (s->states.n > MAX_STATES || s->outcomes.n > IR_MAX_STARTS)
+    if (s->n_steps > MAX_STEPS || s->outcomes.n > IR_MAX_STARTS)
       return false;
   }
   if (s->outcomes.n == 0) {
@@ -254,7 +283,7 @@ bool starts_find(struct ir_model *m, struct diag *diag) {
     tabulate(&s);
   } else {
     diag_error(diag, span, "'initially' has more than %s",
-               s.states.n > MAX_STATES ? "16,777,216 states" : "1,048,576 outcomes");
+               s.n_steps > MAX_STEPS ? "16,777,216 steps" : "1,048,576 outcomes");
     diag_hint(diag, "let a process make some of its choices in its first steps");
   }
   arena_close(s.arena);
