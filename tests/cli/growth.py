@@ -67,6 +67,18 @@ def check_variables_of_c_cost_the_same_however_many_there_are(t):
 
 
 @large
+def check_an_unrolling_costs_the_same_per_copy(t):
+    def cost(text, n):
+        t.file("m.pml", f"#define All 0 .. {n} - 1\nshort a[{n}], x; let at(i) = a[i] == x;\n{text}\n")
+        return instructions(t, "check", "m.pml", *options, status=3) / n
+    options = ["--plan", "none", "--compiler", "none", "--max-states", "1", "--quiet"]
+    for text in ["init { do :: any (i : All where at(i)) a[i]++ od }", "init { each (i : All where at(i)) { a[i]++ } }",
+                 "init { do :: x++ od }\nltl p { [] forall (i : All) { at(i) -> x < 9 } }"]:
+        few, many = cost(text, 250), cost(text, 1000)
+        assert many < 1.3 * few, (text, few, many)
+
+
+@large
 def check_a_match_costs_the_same_however_long_its_line_is(t):
     def cost(n, options):
         t.file("a.log", "dump" + " 0x1f" * n + "\n")

@@ -364,6 +364,25 @@ def check_definitions_through_macros_inlines_structures_and_includes(t):
     e.end()
 
 
+FORMS = """byte seen[2][3];
+let any_of(i) = exists (k : 0 .. 2) { seen[i][k] };
+initially { each (k : 0 .. 1) { seen[k][0] = 1 } }
+active proctype P() {
+  do :: any (k : 0 .. 1) any_of(k) -> seen[k][1] = 1 od
+}
+"""
+
+
+def check_lets_and_binders(t):
+    e = opened(t, FORMS)
+    assert e.shown("m.pml") == []
+    for line, word, nth, expected in (5, "any_of", 0, 2), (5, "k", 2, 5), (3, "k", 1, 3), (2, "k", 1, 2), (2, "i", 1, 2):
+        assert lines(e.at("definition", "m.pml", *place(FORMS, line, word, nth))) == [("m.pml", expected)], (line, word)
+    for word, expected in ("any_of", "let any_of(i) = exists (k : 0 .. 2) { seen[i][k] }"), ("seen", "byte seen[2][3]"):
+        assert e.at("hover", "m.pml", *place(FORMS, 5, word))["contents"]["value"].startswith(expected), word
+    e.end()
+
+
 def check_navigation_survives_syntax_errors(t):
     e = opened(t)
     for line, junk in (
