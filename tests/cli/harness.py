@@ -78,7 +78,7 @@ KEYS = {
     "memory"}
 
 WRITES_JSON = ["check", "test", "sim", "trail", "info", "mutate", "conform", "cover"]
-COMMANDS = ["check", "sim", "trail", "info", "graph", "automaton", "bench"]
+COMMANDS = ["check", "sim", "trail", "info", "graph", "expand", "automaton", "bench"]
 
 
 def in_format(text, number):

@@ -202,7 +202,6 @@ void options_help(enum command command, bool all, FILE *out) {
   }
   fputs("\n", out);
   help_options(COMMAND_NONE, all, out);
-  fputs("\n", out);
   fputs("Start with cairn check MODEL. See cairn help COMMAND|promela|patterns|fairness\n",
         out);
 }

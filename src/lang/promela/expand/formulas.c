@@ -13,7 +13,9 @@
 #include <string.h>
 
 /* Spin's buffer has 2,048 bytes, and its copy has up to 6 more for each node. */
-enum { MAX_LENGTH = 2000, BYTES_PER_NODE = 6, MAX_TEMPORAL = 6 };
+enum { MAX_LENGTH = 2000, BYTES_PER_NODE = 6 };
+/* Temporal operators. The U for `initially` costs Spin as much as two more. */
+enum { MAX_TEMPORAL = 4, COST_OF_INITIALLY = 2 };
 
 static const struct {
   const char *sign;
@@ -107,7 +109,7 @@ static bool write_claim(struct formula *f, const struct promela_formula *formula
 }
 
 static void write_formula(struct expand_writer *w, const struct promela_formula *formula) {
-  struct formula f = {.w = w};
+  struct formula f = {.w = w, .n_temporal = w->ready != NULL ? COST_OF_INITIALLY : 0};
   const uint64_t before = w->n_nodes;
   w->needs_claim = false;
   const struct ltl_node *root = node_of(&f, formula->formula);
