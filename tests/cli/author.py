@@ -109,7 +109,8 @@ def check_a_varied_macro_whose_value_is_unused(t):
                               ("#ifndef N\n#define N 2\n#endif", [], True), ("#if N\n#endif", [], False),
                               ('#ifdef N\n#include "part.h"\n#endif', [], False),
                               ("#ifdef N\n#endif", ["--invariant", "x <= N + 2"], False)]:
-        said = t.run("check", t.file("m.pml", f"{text}\n{PULSE}"), "--vary", "N=0,1", *more).stderr
+        said = t.run("check", t.file("m.pml", f"{text}\n{PULSE}"), "--vary", "N=0,1", *more,
+                     status=2 if warns else 0).stderr
         assert said.count("only tests whether N is defined") == warns, (text, said)
 
 

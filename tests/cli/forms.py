@@ -102,6 +102,14 @@ active proctype P() { each (i : 0 .. 1) { mark(i) }; assert(m[0][1] == 1 && m[1]
         t.error("check", t.file("m.pml", text), says=says)
 
 
+def check_a_let_is_not_read_as_an_operator(t):
+    text = "byte x; let next(i) = (i + 1) %% 3; let moves = next(x) != x;\ninit { x = next(x) }\nltl p { [] %s }"
+    t.run("check", t.file("m.pml", text % "moves"))
+    t.run("check", "m.pml", "--invariant", "next(x) != x")
+    t.error("check", "m.pml", "--ltl", "[] (next(x) != x)", says="next")
+    t.error("check", t.file("m.pml", text % "(next(x) != x)"), says="next")
+
+
 def check_families(t):
     assert count_everywhere(t, "byte x; active proctype P() { do :: any (i : 0 .. 4 where i == x + 1) x = i od }") == 5
     assert count_everywhere(t, "byte x; active [3] proctype P() { do :: any (i in P where i != _pid) x = i od }") == 3

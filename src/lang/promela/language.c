@@ -109,7 +109,7 @@ static bool add_formula(struct ir_model *model, struct diag *diag, const struct 
   const uint32_t first = model->atoms.n;
   if (!promela_has_forms(l->model, source))
     return false;
-  struct promela_expr *tree = promela_read_condition(l->model, diag, source);
+  struct promela_expr *tree = promela_read_formula(l->model, diag, source);
   if (tree == NULL)
     return true;
   lower_mark_idle(tree, false);

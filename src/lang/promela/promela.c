@@ -161,9 +161,12 @@ bool promela_has_forms(struct promela_model *model, const struct source *source)
   return has_forms;
 }
 
+/* A condition with forms is read like a formula, so that it may have implications. */
+enum reading { AS_EXPRESSION, AS_CONDITION, AS_FORMULA };
+
 static struct promela_expr *read_condition(struct promela_model *model, struct diag *diag,
                                            const struct source *macros,
-                                           const struct source *source, bool is_formula) {
+                                           const struct source *source, enum reading reading) {
   const uint32_t before = diag_errors(diag);
   struct promela_parser *p = new_parser(model->arena, diag, model);
   struct arena *tokens;
@@ -171,7 +174,8 @@ static struct promela_expr *read_condition(struct promela_model *model, struct d
     return NULL;
   declare_all(p, model);
   p->is_command_line = true;
-  p->in_formula = is_formula;
+  p->in_formula = reading != AS_EXPRESSION;
+  p->is_of_state = reading != AS_FORMULA;
   promela_stream_start(p);
   struct promela_expr *e = promela_parse_condition(p);
   if (e != NULL && promela_check_value(p, e, false) && !promela_at(p, PROMELA_T_END)) {
@@ -190,16 +194,25 @@ static struct promela_expr *read_condition(struct promela_model *model, struct d
 
 /* Macros apply only if the text means nothing without them, since one may have the name of a
  * variable that was declared before it. */
-struct promela_expr *promela_read_condition(struct promela_model *model, struct diag *diag,
-                                            const struct source *source) {
+static struct promela_expr *read_text(struct promela_model *model, struct diag *diag,
+                                      const struct source *source, enum reading reading) {
   const uint32_t n_remarks = model->remarks.n, n_suspects = model->suspects.n;
-  const bool is_formula = promela_has_forms(model, source);
-  const bool is_plain =
-      model->macros == NULL ||
-      read_condition(model, diag_open(model->arena), NULL, source, is_formula) != NULL;
+  const bool is_plain = model->macros == NULL || read_condition(model, diag_open(model->arena),
+                                                                NULL, source, reading) != NULL;
   model->remarks.n = n_remarks;
   model->suspects.n = n_suspects;
-  return read_condition(model, diag, is_plain ? NULL : model->macros, source, is_formula);
+  return read_condition(model, diag, is_plain ? NULL : model->macros, source, reading);
+}
+
+struct promela_expr *promela_read_condition(struct promela_model *model, struct diag *diag,
+                                            const struct source *source) {
+  return read_text(model, diag, source,
+                   promela_has_forms(model, source) ? AS_CONDITION : AS_EXPRESSION);
+}
+
+struct promela_expr *promela_read_formula(struct promela_model *model, struct diag *diag,
+                                          const struct source *source) {
+  return read_text(model, diag, source, AS_FORMULA);
 }
 
 /* Parses, resolves and checks the tokens in p->text. Returns false after an error. */

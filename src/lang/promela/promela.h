@@ -22,10 +22,13 @@ struct promela_model *promela_read(struct arena *, struct diag *, const struct s
 bool promela_has_forms(struct promela_model *, const struct source *);
 
 /* Parses a command-line condition, such as an invariant, over the model's globals and remote
- * references. If promela_has_forms(), it is read as a formula. Returns NULL after reporting an
- * error. */
+ * references. Returns NULL after reporting an error. */
 struct promela_expr *promela_read_condition(struct promela_model *, struct diag *,
                                             const struct source *);
+
+/* Likewise for a formula. */
+struct promela_expr *promela_read_formula(struct promela_model *, struct diag *,
+                                          const struct source *);
 
 /* A text of the command line with the model's macros expanded. NULL if that fails, or the model
  * has none. */

@@ -233,6 +233,15 @@ static bool may_begin_operand(struct promela_parser *p) {
           promela_binary_operator(kind) == IR_CONST);
 }
 
+/* A bound name is never an operator. Nor is a declared one in a `let`, which statements may
+ * call too, or in a condition on one state. */
+static bool is_own_name(struct promela_parser *p) {
+  const struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
+  return promela_find_bound(p) != NULL ||
+         ((p->let != NULL || p->is_of_state) &&
+          (name->binding != NULL || name->let != NULL || name->symbol != NULL));
+}
+
 /* Recognises a unary operator without consuming it. Returns its length in tokens, or 0. The
  * token of `!` is SEND, and that of `!!`, a double negation in a formula, is SORTED_SEND. Kinds
  * from PROMELA_ALWAYS on occur only in formulas. */
@@ -251,8 +260,7 @@ static uint32_t unary_operator(struct promela_parser *p, enum promela_expr_kind 
   *kind = PROMELA_EVENTUALLY;
   if (at_pair(p, PROMELA_T_LT, PROMELA_T_GT))
     return 2;
-  if (!promela_at(p, PROMELA_T_NAME) || promela_find_bound(p) != NULL ||
-      (p->let != NULL && promela_intern(p, p->token.text, p->token.length)->binding != NULL))
+  if (!promela_at(p, PROMELA_T_NAME) || is_own_name(p))
     return 0;
   if (promela_token_is(&p->token, "eventually"))
     return 1;
@@ -275,13 +283,13 @@ static bool is_declared(const struct promela_parser *p, const struct promela_nam
 }
 
 /* Rejects a unary operator that is also a name of the model, unless what follows can only be
- * its operand. `next - 1` could be either. */
+ * its operand. `next - 1` could be either, and so could any call of a `let`. */
 static bool check_operator_word(struct promela_parser *p) {
-  if (!promela_at(p, PROMELA_T_NAME) || p->model->is_tolerant ||
-      promela_peek(p)->kind != PROMELA_T_MINUS)
+  if (!promela_at(p, PROMELA_T_NAME))
     return true;
   const struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
-  if (!is_declared(p, name))
+  if (name->let == NULL && (p->model->is_tolerant || promela_peek(p)->kind != PROMELA_T_MINUS ||
+                            !is_declared(p, name)))
     return true;
   if (promela_error(p, p->token.position, LTL_DECLARED, name->text))
     ltl_hint_at_reserved(p->diag, name->text, name->length);

@@ -167,9 +167,6 @@ static bool hint_for_c(struct promela_parser *p, const char *wanted) {
   const char *hint = NULL;
   if (kind == PROMELA_T_LPAREN && (at_top || after))
     hint = FUNCTION;
-  else if (kind == PROMELA_T_LBRACKET && (at_top || after))
-    hint = "an array has one dimension: for more, typedef row { byte at[3] }; row a[2]; "
-           "a[0].at[1]";
   else if (kind == PROMELA_T_LBRACE && after)
     hint = "in front of a block there is ';' or '->' as well: :: condition -> { … }";
   else if (kind == PROMELA_T_STAR && strstr(wanted, "the name of a variable") != NULL)

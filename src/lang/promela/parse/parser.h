@@ -217,6 +217,8 @@ struct promela_parser {
   bool has_labels;                    /* a label has been parsed in this proctype */
   bool is_at_guard;                   /* the next step opens an option, an escape or a d_step */
   bool in_formula, in_assertion;
+  bool is_of_state; /* the text is a condition on one state, though it may be read as a formula
+                     */
   bool has_old_scopes;                 /* spin -O: a local is also known after its block */
   bool is_command_line;                /* the text is a command-line condition */
   const struct promela_tokens *c_text; /* collected while embedded C is read; else NULL */
