@@ -137,6 +137,12 @@ def check_skipped_round_waits_for_nothing(t):
     assert result(t, "m.pml")[0] == "violated"
 
 
+def check_generated_tests_draw_no_warning(t):
+    for where in ("i == _pid", "x < 9"):
+        model = "byte x; active [2] proctype P() { if :: each (i : 0 .. 1 where %s) { x++ } fi }" % where
+        assert "never possible" not in t.run("check", t.file("m.pml", model)).stdout
+
+
 def check_audit_of_renamed_positions(t):
     """Under symmetry, the search may take a message only from the other position of the channel."""
     answer = t.check(t.file("m.pml", """chan c = [2] unordered of { byte, byte };

@@ -292,6 +292,7 @@ static void describe(struct promela_lower *l, const struct flow_node *node,
     edge->selected = lower_expr(l, stmt->selected);
   edge->n_entered = node->n_entered;
   edge->has_arguments = stmt->has_arguments;
+  edge->is_generated = stmt->is_generated;
   edge->call = lower_shown_call(stmt->call);
   edge->fence = node->kind == FLOW_STEP ? fence_around(stmt->call) : NULL;
   edge->sequence = node->sequence;
