@@ -6,10 +6,12 @@
 The counts of tests/protocols are those of TLC on the same protocols.
 """
 
+import subprocess
 import sys
 from pathlib import Path
 
 from harness import huge, large, main
+from readiness import HANG_SECONDS
 
 UNREDUCED = ["--plan", "none", "--claim", "none", "--no-deadlock"]
 WAYS = [["--compiler", "tcc"], ["--compiler", "none"], ["--engine", "symbolic", "--reduce", "none"]]
@@ -30,6 +32,9 @@ LEADERS = """byte term[3]; bool leader[3];
 let leads(i) = leader[i] && term[i] > 0;
 active proctype P() { term[1] = 2; leader[1] = true; term[2] = 2; leader[2] = true; %s }
 """
+EACH_FORM = ["init { assert(forall (i : 0 .. 1) { i < 2 }) }", "let f = 1; init { f }", "byte m[2][2]; init { skip }",
+             "init { if :: any (i : 0 .. 1) skip fi }", "init { each (i : 0 .. 1) { skip } }",
+             "byte x; initially { x = 1 } init { skip }", "chan c = [1] unordered of { bit }; init { skip }"]
 UNIQUE = "forall (a : 0 .. 2, b : a+1 .. 2 where leads(a)) { !leads(b) }"
 
 
@@ -136,13 +141,20 @@ def check_what_is_refused(t):
             says="_pid")
 
 
-def check_spin_refuses_the_forms(t):
-    for text in ["init { assert(forall (i : 0 .. 1) { i < 2 }) }", "let f = 1; init { f }", "byte m[2][2]; init { skip }",
-                 "init { if :: any (i : 0 .. 1) skip fi }", "init { each (i : 0 .. 1) { skip } }",
-                 "byte x; initially { x = 1 } init { skip }", "chan c = [1] unordered of { bit }; init { skip }"]:
+def check_cairn_spin_refuses_the_forms(t):
+    for text in EACH_FORM:
         t.run("check", t.file("m.pml", text))
         done = t.run("spin", "-a", "m.pml", status=None)
         assert done.returncode != 0 and "Spin has no" in done.stdout + done.stderr, text
+
+
+@large
+def check_spin_refuses_the_forms(t):
+    t.need("spin")
+    for text in ["init { skip }", *EACH_FORM]:
+        done = subprocess.run(["spin", "-a", t.file("m.pml", text + "\n")], cwd=t.folder, capture_output=True,
+                              text=True, timeout=HANG_SECONDS, check=False)
+        assert ("Error" in done.stdout) == (text in EACH_FORM), (text, done.stdout)
 
 
 def check_the_size_is_limited(t):
@@ -286,11 +298,12 @@ ltl p { [] forall (i : 0 .. 2) { a[i] > 1 -> a[i] == 2 } }"""
 def check_mutants_change_the_text(t):
     t.file("m.pml", """byte a[2];
 let low(i) = a[i] < 2;
-active proctype P() { end: do :: any (i : 0 .. 1) d_step { low(i) && exists (k : 0 .. 1 where k != i && a[k] < 9) { true }
-  -> a[i]++ } od }
+active proctype P() { end: do :: any (i : 0 .. 1) d_step {
+  low(i) && exists (k : 0 .. 1 where k != i && a[k] < 9) { true } -> a[i]++ } od }
 ltl p { [] (a[0] < 4) }""")
     report = t.run("mutate", "m.pml", status=None).stdout
-    for mutant in "move the boundary of 'a[i] < 2' to '<=' in the let low", "remove 'a[i]++'", "drop the operand 'k != i'":
+    for mutant in ("move the boundary of 'a[i] < 2' to '<=' in the let low", "remove 'a[i]++'",
+                   "drop the operand 'k != i'"):
         assert report.count(mutant) == 1, (mutant, report)
 
 

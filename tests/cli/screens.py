@@ -12,6 +12,7 @@ import os
 import re
 import shlex
 import shutil
+import sys
 from pathlib import Path
 
 from harness import large, main, on_wide_terminal
@@ -253,4 +254,4 @@ def check_a_fair_lasso_names_the_value_that_is_never_chosen(t):
 
 
 if __name__ == "__main__":
-    main(globals())
+    sys.exit(main(globals()))

@@ -376,7 +376,8 @@ active proctype P() {
 def check_lets_and_binders(t):
     e = opened(t, FORMS)
     assert e.shown("m.pml") == []
-    for line, word, nth, expected in (5, "any_of", 0, 2), (5, "k", 2, 5), (3, "k", 1, 3), (2, "k", 1, 2), (2, "i", 1, 2):
+    for line, word, nth, expected in [(5, "any_of", 0, 2), (5, "k", 2, 5), (3, "k", 1, 3), (2, "k", 1, 2),
+                                      (2, "i", 1, 2)]:
         assert lines(e.at("definition", "m.pml", *place(FORMS, line, word, nth))) == [("m.pml", expected)], (line, word)
     for word, expected in ("any_of", "let any_of(i) = exists (k : 0 .. 2) { seen[i][k] }"), ("seen", "byte seen[2][3]"):
         assert e.at("hover", "m.pml", *place(FORMS, 5, word))["contents"]["value"].startswith(expected), word

@@ -10,8 +10,8 @@
 #include "cli/check/sizes.h"
 #include "cli/check/test_comments.h"
 
-#include "base/clean.h"
 #include "base/arena.h"
+#include "base/clean.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "base/system/sort.h"

@@ -42,17 +42,6 @@ struct promela_expr *promela_with_form(struct promela_parser *p, struct promela_
   return e;
 }
 
-const char *promela_bound_values(struct promela_parser *p) {
-  const char *text = NULL;
-  for (struct promela_bound *b = p->bound; b != NULL; b = b->previous) {
-    if (b->is_of_statement && b->has_value && b->is_wanted)
-      text = arena_printf(p->tree, "%s = %d%s%s", b->name->text, (int)b->number,
-                          text == NULL ? "" : ", ", text == NULL ? "" : text);
-    b->is_wanted = false;
-  }
-  return text;
-}
-
 void promela_begin_dry(struct promela_parser *p) {
   if (p->n_dry++ > 0)
     return;

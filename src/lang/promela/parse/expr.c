@@ -122,6 +122,13 @@ static bool check_operand(struct promela_parser *p, const struct promela_expr *e
   return false;
 }
 
+struct promela_expr *promela_number(struct promela_parser *p, int32_t value,
+                                    struct promela_position position) {
+  struct promela_expr *e = promela_new_expr(p, PROMELA_CONST, position);
+  e->value = value;
+  return e;
+}
+
 bool promela_check_height(struct promela_parser *p, const struct promela_expr *e) {
   if (e->height <= 2 * PROMELA_MAX_DEPTH + 1)
     return true;

@@ -157,6 +157,17 @@ struct promela_stmt *promela_new_stmt(struct promela_parser *p, enum promela_stm
   return stmt;
 }
 
+const char *promela_bound_values(struct promela_parser *p) {
+  const char *text = NULL;
+  for (struct promela_bound *b = p->bound; b != NULL; b = b->previous) {
+    if (b->is_of_statement && b->has_value && b->is_wanted)
+      text = arena_printf(p->tree, "%s = %d%s%s", b->name->text, (int)b->number,
+                          text == NULL ? "" : ", ", text == NULL ? "" : text);
+    b->is_wanted = false;
+  }
+  return text;
+}
+
 /* The span extends to p->last_in_text. */
 void promela_end_stmt(struct promela_parser *p, struct promela_stmt *stmt) {
   if (p->last_in_text.source == stmt->span.source && p->last_in_text.end > stmt->span.end)

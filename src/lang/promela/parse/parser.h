@@ -335,6 +335,9 @@ bool promela_starts_unit(enum promela_token_kind);
 void promela_recover(struct promela_parser *);
 /* Leaves panic mode at the top level. */
 void promela_recover_unit(struct promela_parser *);
+/* For the statement that has just been read: the values of the `any` and `each` around it that
+ * it uses, or that no statement has shown yet. NULL if there are none. */
+const char *promela_bound_values(struct promela_parser *);
 
 /* ---- names.c ---- */
 
@@ -429,9 +432,6 @@ struct promela_bound *promela_find_bound(struct promela_parser *);
 /* Says that the expression, which must not be shared, stands for a form. Returns it. */
 struct promela_expr *promela_with_form(struct promela_parser *, struct promela_expr *,
                                        enum ir_form_kind, const char *text);
-/* For the statement that has just been read: the values of the `any` and `each` around it that
- * it uses, or that no statement has shown yet. NULL if there are none. */
-const char *promela_bound_values(struct promela_parser *);
 /* Around a dry pass, whose placeholders must draw no remarks. Passes nest. */
 void promela_begin_dry(struct promela_parser *);
 void promela_end_dry(struct promela_parser *);

@@ -8,13 +8,6 @@
 static const struct promela_type one_bit = {.base = PROMELA_BIT, .is_bool = true, .bits = 1};
 static const struct promela_type one_byte = {.base = PROMELA_BYTE, .bits = 8};
 
-struct promela_expr *promela_number(struct promela_parser *p, int32_t value,
-                                    struct promela_position position) {
-  struct promela_expr *e = promela_new_expr(p, PROMELA_CONST, position);
-  e->value = value;
-  return e;
-}
-
 /* number: digits */
 static struct promela_expr *parse_number(struct promela_parser *p) {
   const struct promela_token token = p->token;

@@ -207,7 +207,8 @@ static bool promela_parse_select(struct promela_parser *p, struct promela_stmt *
   if (!parse_head(p, stmt))
     return false;
   promela_end_stmt(p, stmt);
-  const bool is_constant = p->n_dry == 0 && promela_fold(stmt->a, &low) && promela_fold(stmt->b, &high);
+  const bool is_constant =
+      p->n_dry == 0 && promela_fold(stmt->a, &low) && promela_fold(stmt->b, &high);
   if (is_constant && low > high) {
     promela_error(p, promela_position_of(stmt->a), "there is no value from %d to %d", low,
                   high);
