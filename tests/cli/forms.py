@@ -113,6 +113,37 @@ active proctype P() {
 }"""))
 
 
+def check_each_does_not_wait_for_other_options(t):
+    clear = "each (i : 0 .. 1 where a[i]) { a[i] = 0 }"
+    for body in [f"if :: skip :: {clear}; x = 1 fi", f"if :: skip :: atomic {{ {clear}; x = 1 }} fi",
+                 f"if :: any (k : 0 .. 1) {clear}; x = k fi", f"if :: {clear}; x = 1 :: else fi",
+                 f"if :: skip :: d_step {{ {clear}; x = 1 }} fi", f"if :: skip :: {clear} unless x; x = 1 fi",
+                 f"if :: any (k : 0 .. 1 where !a[k]) {clear}; x = k fi",
+                 f"if :: skip :: each (k : 0 .. 1 where k != _pid) {{ {clear} }}; x = 1 fi",
+                 "if :: skip :: each (k : 0 .. 1) { each (i : 1 .. k where a[i]) { a[i] = 0 } }; x = 1 fi"]:
+        t.file("m.pml", f"bit a[2], x; active proctype P() {{ {body}; assert(!x) }}")
+        done = t.run("check", "m.pml", status=1)
+        assert "assertion: !x" in done.stdout and "else" not in done.stderr, (body, done)
+
+
+def check_an_instance_begins_with_its_own_copy(t):
+    wait = "each (q : 0 .. %s where q != _pid) { c[q]?1 }"
+    for body in [f"end: {wait % 1}", f"end: atomic {{ {wait % 1} }}",
+                 f"if :: each (k : 0 .. 1) {{ {wait % '2 * k - 1'} }} :: else fi",
+                 "if :: each (i : 0 .. 2 where i == 1 || i > _pid) { n++ } fi; assert(n == 2)",
+                 "if :: d_step { each (i : 0 .. 2000 where i > _pid + 1000) { n++ } } fi; assert(n + _pid == 1000)"]:
+        t.run("check", t.file("m.pml", f"chan c[2] = [1] of {{ bit }}; active [2] proctype P() {{ short n; {body} }}"))
+
+
+def check_a_definition_may_precede_its_proctype(t):
+    text = """let inside(p) = P[p]@%s && P[p]:m[1][0] == 0;
+active [2] proctype P() { bit m[2][2]; !exists (p in P) { inside(p) }; cs: skip }
+ltl mutex { [] (count (p in P) { inside(p) } <= 1) }"""
+    t.run("check", t.file("m.pml", text % "cs"))
+    t.error("check", t.file("m.pml", text % "nowhere"), says="has no label 'nowhere'")
+    t.error("check", t.file("m.pml", "init { let p = 1; skip }"), says="outside the processes")
+
+
 def check_what_is_refused(t):
     for body, says in [("d_step { skip; if :: any (i : 0 .. 1) x = i fi }", "always take its first value"),
                        ("if :: any (i : 0 .. 1) else fi", "'else' cannot follow 'any'"),
@@ -129,7 +160,8 @@ def check_what_is_refused(t):
 
 
 def check_spin_refuses_the_forms(t):
-    for text in ["init { assert(forall (i : 0 .. 1) { i < 2 }) }", "let f = 1; init { f }", "byte m[2][2]; init { skip }",
+    for text in ["init { assert(forall (i : 0 .. 1) { i < 2 }) }", "let f = 1; init { f }",
+                 "byte m[2][2]; init { skip }",
                  "init { if :: any (i : 0 .. 1) skip fi }", "init { each (i : 0 .. 1) { skip } }",
                  "byte x; initially { x = 1 } init { skip }", "chan c = [1] unordered of { bit }; init { skip }"]:
         t.run("check", t.file("m.pml", text))
@@ -143,6 +175,8 @@ def check_the_size_is_limited(t):
         t.error("check", t.file("m.pml", f"int x; init {{ {text} }}"), says=f"this '{word}' unrolls the model")
     lets = "".join(f"let f{i + 1}(a) = f{i}(a + a);\n" for i in range(40))
     t.error("check", t.file("m.pml", f"int x; let f0(a) = a;\n{lets}init {{ f40(x) }}"), says="this 'f40' unrolls")
+    text = "chan c = [30000] unordered of { byte }; init { if :: any (i : 0 .. 99) c?i fi }"
+    t.error("check", t.file("m.pml", text), says="this receive gives the model more than")
 
 
 # ---- unordered channels ----
@@ -174,6 +208,15 @@ def check_symmetry_with_unordered_channels(t):
     t.run("check", "m.pml", "--reduce", "symmetry", "--ltl", "[] !yes[1][0] || [] !yes[0][1]", status=1)
     t.file("m.pml", BROADCAST % "(_pid == 0 -> 1 : q)")
     assert "(6 renamings)" not in t.run("info", "m.pml").stdout
+
+
+def check_symmetry_with_a_broadcast_that_opens_a_step(t):
+    text = "chan net = [%d] unordered of { byte, byte };\nactive [3] proctype P() {\n" \
+           "%s { each (q in P where q != _pid) { net!q, _pid } }; end: do :: net?eval(_pid), _ od }"
+    answer = t.check(t.file("m.pml", text % (6, "d_step")), "--reduce", "symmetry", "--check", "symmetry")
+    assert answer["symmetry"]["order"] == 6, answer
+    t.run("check", t.file("m.pml", text % (5, "d_step")), "--reduce", "symmetry", "--check", "symmetry", status=1)
+    assert "(6 renamings)" not in t.run("info", t.file("m.pml", text % (1, "atomic"))).stdout
 
 
 @large
@@ -224,6 +267,15 @@ def check_errors_of_initially(t):
     assert "x = 1" in t.run("check", "m.pml", status=1).stdout
 
 
+def check_a_trail_keeps_its_initial_state(t):
+    text = "byte x, y; initially { select (x : %s) }\nactive proctype P() { y = 1; assert(x != %d) }"
+    assert "x = 0, P[0]" in t.run("check", t.file("m.pml", text % ("0 .. 3", 0)), status=1).stdout
+    t.run("check", t.file("m.pml", text % ("1 .. 3", 3)), "--trail", "t.trail", status=1)
+    for values in "2 .. 3", "0 .. 3":
+        done = t.run("trail", t.file("m.pml", text % (values, 3)), "t.trail")
+        assert "x = 3" in done.stdout and "still leads to its error" in done.stderr, (values, done)
+
+
 def check_commands_that_need_one_initial_state(t):
     t.file("m.pml", 'byte x; initially { select (x : 0 .. 2) }\nactive [2] proctype P() { x++; printf("a\\n") }')
     t.error("cover", "m.pml", "-o", "runs", says="one initial state")
@@ -248,6 +300,8 @@ def check_a_failed_forall_names_its_values(t):
 def check_steps_show_the_text_and_the_values(t):
     t.file("m.pml", "byte a[3]; active proctype P() { do :: any (i : 1 .. 2) a[i]++; assert(a[2] == 0) od }")
     assert "a[i]++ (with i = 2)" in t.run("check", "m.pml", status=1).stdout
+    t.file("m.pml", "bit m[2][2]; init { each (i : 1 .. 1) { each (k : 0 .. 1 where m[i][k]) { skip } }; false }")
+    assert "!(m[i][k]) (with i = 1, k = 0)" in t.run("check", "m.pml", "--plan", "none", status=1).stdout
 
 
 def check_a_large_forall_is_divided(t):
@@ -278,11 +332,13 @@ ltl p { [] forall (i : 0 .. 2) { a[i] > 1 -> a[i] == 2 } }"""
 def check_mutants_change_the_text(t):
     t.file("m.pml", """byte a[2];
 let low(i) = a[i] < 2;
-active proctype P() { end: do :: any (i : 0 .. 1) d_step { low(i) && exists (k : 0 .. 1 where k != i && a[k] < 9) { true }
+active proctype P() { end: do
+  :: any (i : 0 .. 1) d_step { low(i) && exists (k : 0 .. 1 where k != i && a[k] < 9) { true }
   -> a[i]++ } od }
 ltl p { [] (a[0] < 4) }""")
     report = t.run("mutate", "m.pml", status=None).stdout
-    for mutant in "move the boundary of 'a[i] < 2' to '<=' in the let low", "remove 'a[i]++'", "drop the operand 'k != i'":
+    for mutant in ["move the boundary of 'a[i] < 2' to '<=' in the let low", "remove 'a[i]++'",
+                   "drop the operand 'k != i'"]:
         assert report.count(mutant) == 1, (mutant, report)
 
 

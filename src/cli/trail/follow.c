@@ -33,6 +33,7 @@ struct match {
 
 struct node {
   const struct node *parent;
+  uint32_t initial; /* without a parent: the number of the initial state */
   struct ts_edge edge;
   uint32_t n_events, n_cycle;
   uint32_t position, event; /* the next recorded statement, and the event that contains it */
@@ -260,12 +261,11 @@ static void expand(struct follower *f, const struct node *from) {
   }
 }
 
-static struct search_trail run_to(const struct follower *f, const struct node *last,
-                                  struct ts_event *event) {
-  for (const struct node *node = last; node->parent != NULL; node = node->parent)
+static struct search_trail run_to(const struct node *last, struct ts_event *event) {
+  const struct node *node = last;
+  for (; node->parent != NULL; node = node->parent)
     event[node->n_events - 1] = node->edge.event;
-  return (struct search_trail){f->request->file->error.trail.initial, last->n_events,
-                               last->n_cycle, event};
+  return (struct search_trail){node->initial, last->n_events, last->n_cycle, event};
 }
 
 /* Returns the node of the run that is accepted, or NULL. */
@@ -281,13 +281,31 @@ static const struct node *search(struct follower *f, struct ts_event *event) {
     if (node->position < f->end) {
       expand(f, node);
     } else {
-      const struct search_trail run = run_to(f, node, event);
+      const struct search_trail run = run_to(node, event);
       if (r->accepts == NULL || r->accepts(r->context, &run, &node->edge))
         return node;
       f->work -= run.n_events;
     }
   }
   return NULL;
+}
+
+/* The same from each initial state, beginning with the recorded one, since an edit may have
+ * given it another number. */
+static const struct node *search_all(struct follower *f, struct ts_event *event) {
+  const struct ts *ts = f->request->ts;
+  const uint32_t n = ts->shape->n_initial, first = f->request->file->error.trail.initial % n;
+  const struct node *accepted = NULL;
+  for (uint32_t i = 0; i < n && accepted == NULL && f->work > 0; i++, f->work--) {
+    const uint32_t which = (first + i) % n;
+    memset(f->row, 0, ts_stride(ts->shape));
+    push(f, (struct node){.initial = which,
+                          .edge.length = ts_code(ts)->initial(ts, which, f->row)});
+    if (i == 0)
+      f->furthest = f->stack.at[0];
+    accepted = search(f, event);
+  }
+  return accepted;
 }
 
 /* Without the claim, the run has no cycle to close, and lacks the final steps of the claim
@@ -330,12 +348,9 @@ struct follow_result follow_trail(const struct follow_request *r, struct arena *
   match_names(f);
   set_bounds(f);
   ts_memory_request(ts, TS_MEMORY_RESET);
-  push(f, (struct node){.edge.length =
-                            ts_code(ts)->initial(ts, file->error.trail.initial, f->row)});
-  f->furthest = f->stack.at[0];
-  const struct node *accepted = search(f, event);
+  const struct node *accepted = search_all(f, event);
   const struct node *last = accepted != NULL ? accepted : f->furthest;
-  struct follow_result result = {.run = run_to(f, last, event),
+  struct follow_result result = {.run = run_to(last, event),
                                  .is_accepted = accepted != NULL,
                                  .is_cut = accepted == NULL && f->work <= 0,
                                  .action = TS_NONE,

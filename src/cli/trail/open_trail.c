@@ -610,8 +610,7 @@ static bool trail_holds(struct open_trail *s) {
   const char *why = open_trail_validate(s);
   if (why == NULL)
     return true;
-  if (s->is_edited && s->file.statements.first != NULL &&
-      recorded.trail.initial < s->ts->shape->n_initial) {
+  if (s->is_edited && s->file.statements.first != NULL && recorded.trail.initial != TS_NONE) {
     s->file.error = recorded;
     return follow_names(s);
   }

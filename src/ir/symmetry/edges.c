@@ -111,6 +111,11 @@ static bool may_append(struct machine *m, const struct ir_operation *o) {
   return is_first;
 }
 
+bool machine_fills_bag(struct machine *m, const struct ir_edge *e) {
+  return e->operation != NULL && e->n_effects == 0 && may_append(m, e->operation) &&
+         is_bag(m, known_channel(m, e->operation));
+}
+
 bool machine_may_pass(struct machine *m, const struct ir_edge *e, bool is_in_dstep) {
   for (uint32_t i = 0; i < e->n_effects; i++) {
     const struct ir_effect *f = &e->effect[i];

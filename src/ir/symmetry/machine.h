@@ -51,6 +51,8 @@ uint32_t machine_match(struct machine *, const struct ir_operation *, const stru
 
 /* ---- edges.c ---- */
 
+/* True if the edge only sends to a known unordered channel, as a later one may. */
+bool machine_fills_bag(struct machine *, const struct ir_edge *);
 /* True if the edge may be a later one of the current step. */
 bool machine_may_pass(struct machine *, const struct ir_edge *, bool is_in_dstep);
 /* The condition that such an edge is executable, in states that satisfy `assumed`. */

@@ -416,8 +416,9 @@ static void extend_step(struct builder *b, const struct step *s, struct position
   end_step(b, *s, at);
 }
 
-/* Completes and adds a step, whose guard has been evaluated. */
-static void add_step(struct builder *b, struct step s) {
+/* Completes and adds a step, whose guard has been evaluated. With `appends`, that includes the
+ * space for its send, which is then like those of later edges. */
+static void add_step(struct builder *b, struct step s, bool appends) {
   struct position at;
   machine_begin(b->m, b->a, known_after(b, &b->a->node[s.from], s.guard));
   b->executed.n = 0;
@@ -431,7 +432,8 @@ static void add_step(struct builder *b, struct step s) {
     push_step(b, s);
     return;
   }
-  sequence_take(b, s.edge, &s, &at);
+  b->m->is_shared |= appends;
+  sequence_take(b, s.edge, appends ? NULL : &s, &at);
   if (s.flags & (STEP_SENDS | STEP_RECEIVES | STEP_RUNS))
     end_step(b, s, at);
   else
@@ -453,13 +455,20 @@ static bool add_edge(struct builder *b, struct step s, bool is_ordered) {
   machine_add_faults(m, of_channel, guard);
   s.faults[PHASE_GUARD] = m->faults;
   s.waits = m->is_shared;
+  if (guard != TERM_FALSE && atomic_continues(b->a->process, e) && machine_fills_bag(m, e)) {
+    s.guard = term_and(b->t, guard, machine_ready(m, e, TERM_TRUE));
+    s.selector = TERM_NONE;
+    s.channel = TS_NONE;
+    add_step(b, s, true);
+    return false;
+  }
   for (s.channel = first; s.channel < end; s.channel++) {
     const uint32_t number = term_const(b->t, (int32_t)s.channel + 1);
     s.guard = s.selector == TERM_NONE
                   ? guard
                   : term_and(b->t, guard, term_compare(b->t, IR_EQ, s.selector, number));
     if (s.guard != TERM_FALSE)
-      add_step(b, s);
+      add_step(b, s, false);
   }
   s.channel = TS_NONE;
   s.guard = first < end ? TERM_FALSE : guard;
@@ -467,7 +476,7 @@ static bool add_edge(struct builder *b, struct step s, bool is_ordered) {
     s.guard = term_and(b->t, guard,
                        machine_outside(m, s.selector, 1, (int32_t)m->network->n_channels));
   if (s.guard != TERM_FALSE || is_ordered || has_faults(&s.faults[PHASE_GUARD]))
-    add_step(b, s);
+    add_step(b, s, false);
   return guard == TERM_TRUE && !has_faults(&faults) && e->operation == NULL &&
          e->sync == IR_NO_SYNC;
 }

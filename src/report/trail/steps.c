@@ -166,7 +166,10 @@ static void list_variable(struct listing *l, struct value_cursor *at) {
         (value.variable->is_internal && !l->shows_all) ||
         !filter_selects(steps->filter, FILTER_VARIABLE, value_name(&value).at))
       continue;
-    if (!l->shows_all && usual == 0 && (!v->is_location || v->is_unit) && value.number == 0) {
+    const bool is_chosen = l->is_limited && !v->is_array && value.channel == NULL &&
+                           ts_value(&shape->slot[at->slot], steps->any_initial) != 0;
+    if (!l->shows_all && usual == 0 && (!v->is_location || v->is_unit) && value.number == 0 &&
+        !is_chosen) {
       l->zero |= value.channel == NULL;
       l->empty |= value.channel != NULL;
     } else if (!l->is_selection && is_out_of_scope(steps->waiters, v)) {
@@ -217,8 +220,16 @@ void steps_state(const struct steps *steps, const uint8_t *state, bool full) {
   print_state(steps, state, full, false);
 }
 
-/* The same with steps->full, but a long list is cut. */
+/* The same with steps->full, but a long list is cut. A scalar is also listed if it is 0, unless
+ * it is so in all initial states. Overwrites steps->previous. */
 static void steps_initial_state(const struct steps *steps, const uint8_t *state) {
+  const struct ts *ts = steps->ts;
+  memset(steps->any_initial, 0, ts_stride(ts->shape));
+  for (uint32_t i = 0; ts->shape->n_initial > 1 && i < ts->shape->n_initial; i++) {
+    memset(steps->previous, 0, ts_stride(ts->shape));
+    for (uint32_t k = ts_code(ts)->initial(ts, i, steps->previous); k-- > 0;)
+      steps->any_initial[k] |= steps->previous[k];
+  }
   print_state(steps, state, steps->full, true);
 }
 
@@ -369,8 +380,9 @@ bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budg
         steps->position_width = where;
     }
   steps->previous = budget_alloc(budget, BUDGET_OTHER, ts_stride(shape) + 8u);
+  steps->any_initial = budget_alloc(budget, BUDGET_OTHER, ts_stride(shape) + 8u);
   steps->details = details_open(ts, budget);
-  if (steps->previous == NULL || steps->details == NULL) {
+  if (steps->previous == NULL || steps->any_initial == NULL || steps->details == NULL) {
     steps_close(steps, budget);
     return false;
   }
@@ -385,13 +397,15 @@ bool steps_open(struct steps *steps, const struct ts *ts, FILE *out, struct budg
 void steps_close(struct steps *steps, struct budget *budget) {
   if (steps->previous != NULL)
     budget_free(budget, BUDGET_OTHER, steps->previous, ts_stride(steps->ts->shape) + 8u);
+  if (steps->any_initial != NULL)
+    budget_free(budget, BUDGET_OTHER, steps->any_initial, ts_stride(steps->ts->shape) + 8u);
   if (steps->inside != NULL) {
     inside_close(steps->inside);
     budget_free(budget, BUDGET_OTHER, steps->inside, sizeof *steps->inside);
   }
   details_close(steps->details);
   steps->details = NULL;
-  steps->previous = NULL;
+  steps->previous = steps->any_initial = NULL;
   steps->inside = NULL;
 }
 

@@ -49,6 +49,7 @@ struct steps {
   uint32_t hidden_step;
   struct details_wrap hidden_wrap;
   uint32_t n_unsearched; /* the last steps before skip_to, whose wraps are unknown */
+  uint8_t *any_initial;  /* the bits that are set in some initial state */
   uint8_t *previous;
   uint32_t previous_length;
   struct propositions values; /* in the previous state */

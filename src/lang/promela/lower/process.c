@@ -20,6 +20,7 @@ struct process_builder {
   const struct lower_frame *frame;
   struct edges edges;
   bool *used; /* by node number: some edge executes its step */
+  bool is_too_large;
 };
 
 /* ---- locations ---- */
@@ -269,13 +270,35 @@ static uint32_t count_positions(struct promela_lower *l, const struct flow_node 
   return MAX_OF(n, 1);
 }
 
+/* False, after a message, if the receives at a location have too many edges. */
+static bool check_positions(struct process_builder *m, const struct flow_node *node) {
+  uint64_t total = m->edges.n;
+  for (uint32_t i = 0; i < node->edges.n; i++) {
+    const struct flow_node *origin = node->edges.at[i].origin;
+    const uint32_t n = count_positions(m->l, origin, node->dstep != NULL);
+    total += n;
+    if (n > 1 && total > IR_MAX_ACTIONS) {
+      diag_error(m->l->diag, origin->stmt->span,
+                 "this receive gives the model more than %u actions", IR_MAX_ACTIONS);
+      diag_hint(m->l->diag,
+                "each copy of it has one for each of the %u messages that the "
+                "unordered channel can hold: make the channel smaller",
+                n);
+      return false;
+    }
+  }
+  return true;
+}
+
 static void push_edges(struct process_builder *m, uint32_t from, const struct flow_node *node) {
   if (node->dstep == NULL)
     refuse_second_else(m, node);
+  m->is_too_large = m->is_too_large || !check_positions(m, node);
   for (uint32_t i = 0; i < node->edges.n; i++) {
     const struct flow_edge *e = &node->edges.at[i];
     assert(node->dstep == NULL || (e->origin->dstep == node->dstep && e->escape == 0));
-    const uint32_t n = count_positions(m->l, e->origin, node->dstep != NULL);
+    const uint32_t n =
+        m->is_too_large ? 1 : count_positions(m->l, e->origin, node->dstep != NULL);
     for (m->l->position = 0; m->l->position < n; m->l->position++)
       if (node->dstep != NULL)
         push_inside(m, from, e->origin);
@@ -337,8 +360,10 @@ static void lower_unreachable(struct process_builder *m) {
 
 void lower_process(struct promela_lower *l, struct lower_frame *frame) {
   assert(l->process == NULL && frame->flow.n_locations > 0); /* flow_make() has succeeded */
-  struct process_builder m = {
-      l, frame, {NULL, 0, 0}, ARENA_ARRAY(l->arena, frame->flow.nodes.n + (size_t)1, bool)};
+  struct process_builder m = {.l = l,
+                              .frame = frame,
+                              .used =
+                                  ARENA_ARRAY(l->arena, frame->flow.nodes.n + (size_t)1, bool)};
   const struct promela_proctype *p = frame->proctype;
   l->process = frame->process;
   lower_locations(l, frame);

@@ -197,7 +197,7 @@ static struct promela_name *parse_name(struct promela_parser *p) {
 
 struct unrolling {
   const struct promela_binder *binder;
-  const struct promela_bound *outer; /* the innermost name that is bound outside it */
+  const struct promela_bound *outer; /* the innermost name that its copies do not show */
   uint32_t n_logged;                 /* the log keeps this length between copies */
 };
 
@@ -276,7 +276,7 @@ static bool parse_ranges(struct promela_parser *p, const struct unrolling *u) {
 }
 
 bool promela_unroll(struct promela_parser *p, const struct promela_binder *binder) {
-  struct unrolling u = {.binder = binder, .outer = p->bound};
+  struct unrolling u = {.binder = binder, .outer = binder->is_statement ? NULL : p->bound};
   const uint32_t n_errors = diag_errors(p->diag);
   const bool is_outermost = promela_begin_form(p);
   if (!promela_allow_form(p, arena_printf(p->tree, "'%s'", binder->word)))

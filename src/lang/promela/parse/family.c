@@ -72,11 +72,17 @@ static bool is_block(const struct promela_stmt *stmt) {
          stmt->kind == PROMELA_D_STEP;
 }
 
+bool promela_is_empty_block(const struct promela_stmt *stmt) {
+  for (uint32_t i = 0; stmt->kind == PROMELA_BLOCK && i < stmt->body->n; i++)
+    if (!promela_is_empty_block(stmt->body->at[i]))
+      return false;
+  return stmt->kind == PROMELA_BLOCK;
+}
+
 /* The index of the first statement that is no empty `each`, or the length. */
 static uint32_t first_step(const struct promela_sequence *sequence) {
   uint32_t i = 0;
-  while (i < sequence->n && sequence->at[i]->kind == PROMELA_BLOCK &&
-         sequence->at[i]->body->n == 0)
+  while (i < sequence->n && promela_is_empty_block(sequence->at[i]))
     i++;
   return i;
 }
@@ -94,6 +100,25 @@ static bool has_else(const struct promela_stmt *stmt) {
     if (has_else(opening(stmt->options.at[i])))
       return true;
   return stmt != NULL && stmt->kind == PROMELA_ELSE;
+}
+
+bool promela_open_option(struct promela_parser *p, struct promela_sequence *sequence) {
+  for (uint32_t i = 0; i < sequence->n; i++) {
+    struct promela_stmt *stmt = sequence->at[i];
+    struct promela_stmt *last = stmt->kind == PROMELA_IF && stmt->is_generated
+                                    ? stmt->options.at[stmt->options.n - 1]->at[0]
+                                    : NULL;
+    if (last != NULL && last->kind == PROMELA_ELSE && last->is_generated) {
+      last->kind = PROMELA_EXPR;
+      last->a = promela_joint(p, PROMELA_NOT, stmt->options.at[0]->at[0]->a, NULL);
+    }
+    if (stmt->kind == PROMELA_BLOCK || stmt->kind == PROMELA_UNLESS ||
+                stmt->kind == PROMELA_ATOMIC
+            ? promela_open_option(p, stmt->body)
+            : stmt->kind != PROMELA_DECLARE && stmt->kind != PROMELA_EXCLUSIVE)
+      return true;
+  }
+  return false;
 }
 
 struct joining {
@@ -194,6 +219,7 @@ static bool parse_members(struct promela_parser *p, const struct promela_copy *c
     struct promela_sequence *option = p->grammar->sequence(p);
     if (option == NULL)
       return false;
+    promela_open_option(p, option);
     const struct promela_stmt *start = opening(option);
     if (start != NULL && start->kind == PROMELA_ELSE) {
       if (promela_error(p, (struct promela_position){.span = start->span, .call = start->call},
@@ -240,7 +266,7 @@ struct round {
 struct rounds {
   struct round *at;
   uint32_t n, capacity;
-  bool is_at_guard;
+  bool is_at_guard, has_step; /* an earlier round takes a step in every instance */
 };
 
 static bool parse_round(struct promela_parser *p, const struct promela_copy *copy,
@@ -249,11 +275,13 @@ static bool parse_round(struct promela_parser *p, const struct promela_copy *cop
   skip_separators(p);
   if (!check_where(p, copy))
     return false;
-  p->is_at_guard = rounds->is_at_guard && (rounds->n == 0 || copy->where != NULL);
+  p->is_at_guard = rounds->is_at_guard && !rounds->has_step;
   struct promela_sequence *body = p->grammar->block(p, "before the body of 'each'");
-  if (body != NULL && !copy->is_dry)
-    *ARENA_PUSH(p->tree, rounds) = (struct round){*copy, body, false};
-  return body != NULL;
+  if (body == NULL || copy->is_dry || (copy->where == NULL && opening(body) == NULL))
+    return body != NULL;
+  *ARENA_PUSH(p->tree, rounds) = (struct round){*copy, body, false};
+  rounds->has_step |= copy->where == NULL || !reads_only_pid(copy->where);
+  return true;
 }
 
 /* Appends `if :: condition -> body :: else fi`, or without a condition the body. */
@@ -306,20 +334,19 @@ static bool add_per_instance(struct promela_parser *p, struct promela_sequence *
   struct promela_stmt *choice =
       generated(p, PROMELA_IF, promela_position_of(first->where), "if");
   struct promela_expr *has_begun = NULL; /* the instance has an earlier round */
-  bool have_all_begun = false;
   *ARENA_PUSH(p->tree, out) = choice;
   for (uint32_t i = 0; i < heads->n; i++) {
     const struct round *head = &heads->at[i];
     struct promela_expr *where = head->copy.where;
-    if (has_begun != NULL)
-      add_round(p, out, &tails->at[i], both(p, where, have_all_begun ? NULL : has_begun));
+    if (choice->options.n > 0)
+      add_round(p, out, &tails->at[i], both(p, where, head->is_first ? has_begun : NULL));
     if (!head->is_first)
       continue;
+    promela_open_option(p, head->body);
     if (!join_where(p, head->body, where != NULL ? &head->copy : first,
                     both(p, where, negation(p, has_begun))))
       return false;
     *ARENA_PUSH(p->tree, &choice->options) = head->body;
-    have_all_begun = where == NULL;
     if (where != NULL)
       has_begun = has_begun == NULL ? where : promela_joint(p, PROMELA_OR, has_begun, where);
   }

@@ -35,6 +35,7 @@ const char *promela_foreign_hint(const char *word) {
       {"exists", BINDER},
       {"each", BINDER},
       {"any", "a family is written :: any (i : 0 .. N-1) …, directly after '::'"},
+      {"let", "a definition stands outside the processes: let NAME(parameters) = expression;"},
       {"continue", "goto a label in front of the loop goes on with it"},
       {"and", "this operator is written &&"},
       {"or", "this operator is written ||"},

@@ -215,7 +215,7 @@ struct promela_parser {
   struct promela_stmt *loop, *d_step; /* innermost loop, outermost d_step */
   bool has_statements;                /* a statement has been parsed in this proctype */
   bool has_labels;                    /* a label has been parsed in this proctype */
-  bool is_at_guard;                   /* the next step opens an option, an escape or a d_step */
+  bool is_at_guard; /* the next step has a label, or opens an option, an escape or a d_step */
   bool in_formula, in_assertion;
   bool has_old_scopes;                 /* spin -O: a local is also known after its block */
   bool is_command_line;                /* the text is a command-line condition */
@@ -472,6 +472,12 @@ struct promela_expr *promela_parse_let_call(struct promela_parser *, struct prom
 bool promela_parse_any(struct promela_parser *, struct promela_options *);
 /* Parses an `each` into a node fresh from promela_new_stmt(). */
 bool promela_parse_each(struct promela_parser *, struct promela_stmt *);
+/* True of a block without a step, which only an empty `each` makes. */
+bool promela_is_empty_block(const struct promela_stmt *);
+/* Prepares a sequence for sharing its first location with others. An `each` there skips its
+ * first copy by a negated test, since an `else` would also wait for them. False if the sequence
+ * has no step. */
+bool promela_open_option(struct promela_parser *, struct promela_sequence *);
 
 /* ---- type.c ---- */
 

@@ -173,6 +173,28 @@ static struct promela_expr *parse_remote(struct promela_parser *p, struct promel
   return e;
 }
 
+/* True in the definition of a `let`, at the name of a proctype that is declared further down.
+ */
+static bool at_later_proctype(const struct promela_parser *p, const struct promela_name *name) {
+  if (p->let == NULL || p->let->is_checked || name->binding != NULL)
+    return false;
+  for (const struct promela_token *t = p->text.at + 1; t < p->text.at + p->text.n; t++)
+    if (promela_token_is(t, name->text) &&
+        (promela_token_is(t - 1, "proctype") || promela_token_is(t - 1, "D_proctype")))
+      return true;
+  return false;
+}
+
+/* Checks only the syntax of a reference to such a proctype. Each call reads it again. */
+static struct promela_expr *skip_remote(struct promela_parser *p, struct promela_name *name) {
+  const struct promela_position begin = p->token.position;
+  const struct promela_expr *e = parse_remote(p, name);
+  if (e == NULL)
+    return NULL;
+  p->fixups.n--;
+  return promela_unknown(p, begin, name->text);
+}
+
 /* poll: ?[ arguments ] | ??[ arguments ], after the channel. */
 static struct promela_expr *parse_poll(struct promela_parser *p, struct promela_expr *channel) {
   struct promela_expr *e = promela_new_expr(p, PROMELA_POLL, promela_position_of(channel));
@@ -213,6 +235,8 @@ static struct promela_expr *parse_name(struct promela_parser *p) {
   }
   if (is_free && name->proctype != NULL)
     return parse_remote(p, name);
+  if (is_free && at_later_proctype(p, name))
+    return skip_remote(p, name);
   if (name->binding == NULL && promela_peek(p)->kind == PROMELA_T_AT) {
     promela_error(p, position, "there is no proctype '%s' so far", name->text);
     return NULL;

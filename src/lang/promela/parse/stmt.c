@@ -207,7 +207,8 @@ static bool promela_parse_select(struct promela_parser *p, struct promela_stmt *
   if (!parse_head(p, stmt))
     return false;
   promela_end_stmt(p, stmt);
-  const bool is_constant = p->n_dry == 0 && promela_fold(stmt->a, &low) && promela_fold(stmt->b, &high);
+  const bool is_constant =
+      p->n_dry == 0 && promela_fold(stmt->a, &low) && promela_fold(stmt->b, &high);
   if (is_constant && low > high) {
     promela_error(p, promela_position_of(stmt->a), "there is no value from %d to %d", low,
                   high);
@@ -298,6 +299,7 @@ static bool parse_options(struct promela_parser *p, struct promela_stmt *stmt,
     struct promela_sequence *option = promela_parse_sequence(p);
     if (option == NULL)
       return false;
+    promela_open_option(p, option);
     promela_note_option(p, option);
     *ARENA_PUSH(p->tree, &stmt->options) = option;
   }
@@ -470,6 +472,7 @@ static struct promela_stmt *parse_stmt(struct promela_parser *p) {
   struct promela_stmt *stmt = promela_new_stmt(p, PROMELA_EXPR);
   const uint32_t first = p->n_consumed;
   bool ok = true;
+  p->is_at_guard |= labels.n > 0;
   if (labels.n > 0 && (at_separator(p) || at_end_of_sequence(p))) {
     make_skip(p, stmt, labels.at[0].position);
   } else if (at_call(p)) {
@@ -484,7 +487,7 @@ static struct promela_stmt *parse_stmt(struct promela_parser *p) {
   }
   p->depth--;
   p->has_statements = true;
-  p->is_at_guard &= ok && stmt->kind == PROMELA_BLOCK && stmt->body->n == 0;
+  p->is_at_guard &= ok && promela_is_empty_block(stmt);
   for (uint32_t i = 0; ok && i < labels.n; i++) {
     struct promela_label *label =
         promela_declare_label(p, labels.at[i].name, labels.at[i].position, stmt);
@@ -519,6 +522,7 @@ static struct promela_stmt *parse_escape(struct promela_parser *p, struct promel
   other->span = begin.span;
   *ARENA_PUSH(p->tree, body) = main;
   *ARENA_PUSH(p->tree, other) = escape;
+  promela_open_option(p, other);
   stmt->body = body;
   stmt->escape = other;
   return stmt;
