@@ -112,10 +112,10 @@ bool promela_open_option(struct promela_parser *p, struct promela_sequence *sequ
       last->kind = PROMELA_EXPR;
       last->a = promela_joint(p, PROMELA_NOT, stmt->options.at[0]->at[0]->a, NULL);
     }
-    if (stmt->kind == PROMELA_BLOCK || stmt->kind == PROMELA_UNLESS ||
-                stmt->kind == PROMELA_ATOMIC
-            ? promela_open_option(p, stmt->body)
-            : stmt->kind != PROMELA_DECLARE && stmt->kind != PROMELA_EXCLUSIVE)
+    const bool is_open = stmt->kind == PROMELA_BLOCK || stmt->kind == PROMELA_ATOMIC ||
+                         stmt->kind == PROMELA_UNLESS;
+    const bool declares = stmt->kind == PROMELA_DECLARE || stmt->kind == PROMELA_EXCLUSIVE;
+    if (is_open ? promela_open_option(p, stmt->body) : !declares)
       return true;
   }
   return false;
@@ -266,7 +266,8 @@ struct round {
 struct rounds {
   struct round *at;
   uint32_t n, capacity;
-  bool is_at_guard, has_step; /* an earlier round takes a step in every instance */
+  bool is_at_guard;
+  bool has_step; /* an earlier round takes a step in every instance */
 };
 
 static bool parse_round(struct promela_parser *p, const struct promela_copy *copy,
