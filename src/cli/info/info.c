@@ -395,6 +395,15 @@ static int longest_name(const struct ts_shape *shape) {
   return (int)MIN_OF(longest, 40);
 }
 
+/* The elements of a field in an array of structures are counted together. */
+static void write_type(const struct ts_variable *v, const char *name, char *text, size_t size) {
+  const char *index =
+      v->element == NULL || strchr(v->element, '.') != NULL ? NULL : strchr(v->element, '[');
+  snprintf(text, size, v->is_array && index == NULL ? "%.50s[%u]" : "%.50s", name, v->n_slots);
+  for (uint32_t i = 0; v->is_array && index != NULL; index = strchr(index + 1, '['))
+    snprintf(text + strlen(text), size - strlen(text), "[%u]", v->extent[i++]);
+}
+
 static void print_variables(const struct ts_shape *shape) {
   int width = longest_name(shape);
   printf("\nvariables\n  %-*s  %-10s  %6s  %5s  %4s\n", width, "name", "type", "offset",
@@ -403,10 +412,7 @@ static void print_variables(const struct ts_shape *shape) {
     const struct ts_variable *v = &shape->variable[i];
     char type[80];
     const char *name = v->type != NULL ? v->type : v->is_location ? "location" : "";
-    if (v->is_array)
-      snprintf(type, sizeof type, "%.50s[%u]", name, v->n_slots);
-    else
-      snprintf(type, sizeof type, "%.50s", name);
+    write_type(v, name, type, sizeof type);
     if (v->n_slots == 0) {
       printf("  %-*s  %-10s  (no part of the state)\n", width, v->name, type);
       continue;
