@@ -26,10 +26,17 @@ inline handle() {
   number = 0 /* so that the old value does not tell states apart */
 }
 
-inline broadcast() { each (other in node where other != _pid) { inbox[other]!_pid } }
+inline broadcast() {
+  for (i : 0 .. N - 1) {
+    if
+    :: i != _pid -> inbox[i]!_pid
+    :: else
+    fi
+  }
+}
 
 active [N] proctype node() {
-  byte number, heard, largest = _pid;
+  byte i, number, heard, largest = _pid;
 #ifdef STEPWISE
   broadcast();
 #else

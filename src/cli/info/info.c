@@ -396,29 +396,33 @@ static int longest_name(const struct ts_shape *shape) {
 }
 
 /* The elements of a field in an array of structures are counted together. */
-static void write_type(const struct ts_variable *v, const char *name, char *text, size_t size) {
+static void write_type(const struct ts_variable *v, char *text, size_t size) {
+  const char *name = v->type != NULL ? v->type : v->is_location ? "location" : "";
   const char *index =
-      v->element == NULL || strchr(v->element, '.') != NULL ? NULL : strchr(v->element, '[');
+      v->element == NULL || strchr(v->element, '.') != NULL ? NULL : strstr(v->element, "[]");
   snprintf(text, size, v->is_array && index == NULL ? "%.50s[%u]" : "%.50s", name, v->n_slots);
-  for (uint32_t i = 0; v->is_array && index != NULL; index = strchr(index + 1, '['))
+  for (uint32_t i = 0; v->is_array && index != NULL; index = strstr(index + 1, "[]"))
     snprintf(text + strlen(text), size - strlen(text), "[%u]", v->extent[i++]);
 }
 
 static void print_variables(const struct ts_shape *shape) {
-  int width = longest_name(shape);
-  printf("\nvariables\n  %-*s  %-10s  %6s  %5s  %4s\n", width, "name", "type", "offset",
-         "bytes", "bits");
+  int width = longest_name(shape), type_width = 10;
+  char type[80];
+  for (uint32_t i = 0; i < shape->n_variables; i++) {
+    write_type(&shape->variable[i], type, sizeof type);
+    type_width = MAX_OF(type_width, (int)strlen(type));
+  }
+  printf("\nvariables\n  %-*s  %-*s  %6s  %5s  %4s\n", width, "name", type_width, "type",
+         "offset", "bytes", "bits");
   for (uint32_t i = 0; i < shape->n_variables; i++) {
     const struct ts_variable *v = &shape->variable[i];
-    char type[80];
-    const char *name = v->type != NULL ? v->type : v->is_location ? "location" : "";
-    write_type(v, name, type, sizeof type);
+    write_type(v, type, sizeof type);
     if (v->n_slots == 0) {
-      printf("  %-*s  %-10s  (no part of the state)\n", width, v->name, type);
+      printf("  %-*s  %-*s  (no part of the state)\n", width, v->name, type_width, type);
       continue;
     }
     const struct ts_slot *slot = &shape->slot[v->first_slot];
-    printf("  %-*s  %-10s  %6u  %5u  %4u\n", width, v->name, type, slot->offset,
+    printf("  %-*s  %-*s  %6u  %5u  %4u\n", width, v->name, type_width, type, slot->offset,
            variable_bytes(shape, v), slot->bits * v->n_slots);
   }
 }

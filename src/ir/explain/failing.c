@@ -37,12 +37,18 @@ static const char *values_or_null(struct replay *r, const struct ir_expr *x) {
   return values;
 }
 
+static bool is_form(const struct ir_expr *x, const void *unused) {
+  (void)unused;
+  return x->is_form;
+}
+
 /* Explains why an effect fails, or returns NULL if it is not known to. */
 static const char *effect_failure(struct replay *r, const struct ir_effect *effect) {
   if (effect->kind == IR_ASSERT && is_at_fault(r, effect->span)) {
-    struct evaluation unnoted = r->e;
-    unnoted.reads = NULL; /* the list of values notes the reads that matter */
-    const struct ir_value value = evaluate(&unnoted, effect->value);
+    struct evaluation e = r->e;
+    if (ir_any_subexpr(effect->value, is_form, NULL))
+      e.reads = NULL; /* the list of values notes only those of the copies that decide */
+    const struct ir_value value = evaluate(&e, effect->value);
     if (value.known && value.value == 0)
       return values_or_null(r, effect->value);
   }
