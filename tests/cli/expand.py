@@ -89,6 +89,11 @@ proctype R(chan from) { M m; byte x; end: do :: from?m, x :: d_step { from?<1, _
 init { M m; run R(c); c!m, 257; m.b = 1; c!m, 2; c!3, 65535, 1; c!m, 0 }""")
 
 
+def check_peek_that_opens_a_d_step(t):
+    model = "chan r = [0] of { bit }; chan c = [1] of { byte }; init { c!1; d_step { c?<1>; skip } }"
+    assert "c?[1] -> c?<1>" in same(t, model)
+
+
 def check_initially(t):
     plain = same(t, """byte g; chan c = [1] of { byte };
 initially { byte k = 1; if :: any (i : 0 .. 2) g = i + k fi; c!g }

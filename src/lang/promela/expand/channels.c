@@ -204,9 +204,19 @@ static void take_chosen(struct expand_writer *w, const struct promela_stmt *stmt
 
 /* ---- all operations ---- */
 
+/* If the model has a rendezvous channel, Spin writes invalid C for `c?<…>` at the start of a
+ * d_step. A poll in front of it avoids that. */
+static bool needs_poll(const struct expand_writer *w, const struct promela_stmt *stmt) {
+  for (uint32_t i = 0; stmt->peek && w->in_d_step && i < w->channels.n; i++)
+    if (w->channels.at[i]->capacity == 0)
+      return true;
+  return false;
+}
+
 void expand_message(struct expand_writer *w, const struct promela_stmt *stmt) {
   const struct expand_channel kind = expand_channel_of(w, stmt->a, &stmt->arguments);
-  const bool is_guarded = stmt->where != NULL, meets = kind.may_meet && !stmt->peek;
+  const bool is_guarded = stmt->where != NULL || needs_poll(w, stmt);
+  const bool meets = kind.may_meet && !stmt->peek;
   w->has_sent = true;
   if (kind.unordered != NULL && w->proctype->kind >= PROMELA_TRACE) {
     expand_refuse(w, stmt->span, "a trace of an unordered channel", "use assertions instead");
