@@ -51,6 +51,28 @@ def check_plain_models(t):
             assert result(t, "plain.pml") == (verdict, states), path
 
 
+def check_arrays_of_bits_get_only_bits(t):
+    plain = same(t, "bit a[2] = { 2, 3 }; init { select (a[0] : 2 .. 3) }")
+    assert "{ 0, 1 }" in plain and ":: a[0] = 0\n" in plain and ":: a[0] = 1\n" in plain, plain
+
+
+def check_no_round_of_a_loop_is_a_skip(t):
+    nothing = "each (i : 1 .. 0) { g }"
+    for option in [nothing, f"atomic {{ {nothing} }}", f"{{ {nothing} }}", f"if :: g :: {nothing} fi",
+                   "each (i : 0 .. 0) { skip }", "each (i : 0 .. 1 where i > _pid + 1) { g }"]:
+        assert "skip" not in same(t, f"bit g; init {{ do :: g = 1 :: {option} od }}"), option
+
+
+def check_no_test_of_a_channel_stands_beside_else(t):
+    text = "chan c[2] = [1] of { bit }; bit g; init { %s }"
+    for body in ["g = 1; each (i : 0 .. 1 where nfull(c[i])) { c[i]!1 }",
+                 "if :: any (i : 0 .. 1 where empty(c[i])) g = i :: else fi",
+                 "if :: atomic { exists (i : 0 .. 1) { nempty(c[i]) } -> g = 1 } :: else fi"]:
+        plain = same(t, text % body)
+        assert "full(c[1])" not in plain and "empty(" not in plain, plain
+    assert "nfull(" in same(t, text % "if :: g -> nfull(c[0]) :: else fi")
+
+
 def check_each_index_is_checked(t):
     for declarations in ("byte a[2][2]; init { byte i = 2; %s }", "init { byte a[2][2], i = 2; %s }",
                          "byte a[2][2] = { 1, 2, 3 }; init { byte i = 2; %s }"):

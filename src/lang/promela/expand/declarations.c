@@ -8,6 +8,7 @@
  * and arrays with other initial values, are made flat instead.
  */
 #include "lang/promela/expand/writer.h"
+#include "lang/promela/parse/evaluate.h"
 
 static const char *type_name(struct expand_writer *w, const struct promela_type *type) {
   static const char *const names[] = {
@@ -24,8 +25,12 @@ static const char *type_name(struct expand_writer *w, const struct promela_type 
 /* Spin keeps a whole byte for each element of an array of bits. */
 static const char *value_for(struct expand_writer *w, const struct promela_variable *v,
                              const struct promela_expr *e) {
-  return v->is_array && v->type.base == PROMELA_BIT ? expand_truncated(w, e, &v->type)
-                                                    : expand_value(w, e);
+  int32_t value;
+  if (!v->is_array || v->type.base != PROMELA_BIT)
+    return expand_value(w, e);
+  if (promela_evaluate(e, PROMELA_NO_PID, &value) && value != (value & 1))
+    return EXPAND_TEXT(w, "%d", value & 1); /* a list takes no operators */
+  return expand_truncated(w, e, &v->type);
 }
 
 static const char *initialiser(struct expand_writer *w, const struct promela_variable *v) {
@@ -35,8 +40,10 @@ static const char *initialiser(struct expand_writer *w, const struct promela_var
   if (v->channel != NULL)
     return EXPAND_TEXT(w, " = [%u] of { %s }%s", v->channel->capacity, list,
                        v->channel->is_unordered ? " /* unordered, kept sorted */" : "");
+  for (uint32_t i = 0; i < v->list.n; i++)
+    list = expand_join(w, list, ", ", value_for(w, v, v->list.at[i]));
   if (v->list.n > 0)
-    return EXPAND_TEXT(w, " = { %s }", expand_list(w, &v->list));
+    return EXPAND_TEXT(w, " = { %s }", list);
   return v->initial == NULL || v->type.base == PROMELA_STRUCT
              ? ""
              : EXPAND_TEXT(w, " = %s", value_for(w, v, v->initial));

@@ -247,13 +247,22 @@ struct expand_channel expand_channel_of(struct expand_writer *w, const struct pr
   return found;
 }
 
+/* Spin complains of empty() and the like beside an `else`, but not of len(). That needs the
+ * capacity, and could violate an xr or xs. */
+static bool prefers_len(struct expand_writer *w, const struct promela_expr *e) {
+  for (uint32_t i = 0; w->is_beside_else && i < w->model->proctypes.n; i++)
+    if (w->model->proctypes.at[i]->exclusive.n > 0)
+      return false;
+  return w->is_beside_else && expand_channel_of(w, e->a, NULL).capacity > 0;
+}
+
 static struct term channel_test(struct expand_writer *w, const struct promela_expr *e,
                                 enum use use) {
   static const char *const words[] = {"empty", "nempty", "full", "nfull"};
   static const enum ir_expr_kind tests[] = {IR_EQ, IR_GT, IR_EQ, IR_LT};
   const uint32_t which = e->kind - PROMELA_EMPTY;
   const char *channel = expand_value(w, e->a);
-  if (use == GUARD)
+  if (use == GUARD && !prefers_len(w, e))
     return primary(EXPAND_TEXT(w, "%s(%s)", words[which], channel));
   const uint32_t bound = e->kind < PROMELA_FULL ? 0 : expand_channel_of(w, e->a, NULL).capacity;
   if (e->kind >= PROMELA_FULL && bound == 0)

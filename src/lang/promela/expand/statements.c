@@ -38,6 +38,7 @@ bool expand_statements(struct expand_writer *w, const struct promela_sequence *s
       continue;
     expand_put(w, separator == NULL ? "" : separator);
     write_stmt(w, stmt);
+    w->is_beside_else = false;
     const bool is_guard = stmt->kind == PROMELA_ELSE ||
                           (stmt->kind == PROMELA_EXPR && stmt->a->kind != PROMELA_RUN);
     separator = separator == NULL && is_guard ? " ->" : ";";
@@ -45,9 +46,29 @@ bool expand_statements(struct expand_writer *w, const struct promela_sequence *s
   return separator != NULL;
 }
 
+static bool is_skip(const struct promela_stmt *stmt) {
+  return stmt->kind == PROMELA_EXPR && stmt->a->kind == PROMELA_CONST && stmt->a->value == 1;
+}
+
+/* Spin's verifier refuses a round of a loop that is only `skip`, but not another true one. */
 static void write_sequence(struct expand_writer *w, const struct promela_sequence *sequence) {
-  if (!expand_statements(w, sequence))
-    expand_line(w, "skip");
+  const struct promela_stmt *last = NULL;
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < sequence->n; i++)
+    if (is_step(sequence->at[i])) {
+      last = sequence->at[i];
+      n++;
+    }
+  w->is_round &= last == NULL || (n == 1 && last->labels.n == 0);
+  if (w->is_round && (last == NULL || is_skip(last))) {
+    expand_line(w, "1 == 1");
+  } else {
+    w->is_round &= last != NULL && (last->kind == PROMELA_BLOCK ||
+                                    last->kind == PROMELA_ATOMIC || last->kind == PROMELA_IF);
+    if (!expand_statements(w, sequence))
+      expand_line(w, "skip");
+  }
+  w->is_round = w->is_beside_else = false;
 }
 
 static void write_block(struct expand_writer *w, const char *head,
@@ -61,10 +82,6 @@ static void write_block(struct expand_writer *w, const char *head,
 static bool is_block(const struct promela_stmt *stmt) {
   return stmt->kind == PROMELA_BLOCK || stmt->kind == PROMELA_ATOMIC ||
          stmt->kind == PROMELA_D_STEP;
-}
-
-static bool is_skip(const struct promela_stmt *stmt) {
-  return stmt->kind == PROMELA_EXPR && stmt->a->kind == PROMELA_CONST && stmt->a->value == 1;
 }
 
 /* The first statement that is written, or NULL. */
@@ -203,18 +220,19 @@ static void write_declare(struct expand_writer *w, const struct promela_stmt *st
 
 /* ---- selections and loops ---- */
 
-/* Spin's verifier refuses a loop with the option `skip`, but not with another true one. */
-static bool is_idle(const struct promela_sequence *option) {
-  uint32_t n = 0;
-  for (uint32_t i = 0; i < option->n; i++)
-    n += !is_step(option->at[i])                                  ? 0
-         : is_skip(option->at[i]) && option->at[i]->labels.n == 0 ? 1
-                                                                  : 2;
-  return n <= 1;
+static bool has_else(const struct promela_stmt *selection) {
+  for (uint32_t i = 0; i < selection->options.n; i++) {
+    const struct promela_stmt *first = first_of(selection->options.at[i]);
+    if (first != NULL && first->kind == PROMELA_ELSE)
+      return true;
+  }
+  return false;
 }
 
 static void write_selection(struct expand_writer *w, const struct promela_stmt *stmt) {
   const bool is_loop = stmt->kind == PROMELA_DO;
+  const bool is_round = w->is_round || (is_loop && w->proctype->kind < PROMELA_NEVER);
+  const bool is_beside_else = w->is_beside_else || has_else(stmt);
   bool ends_with_loop = is_loop;
   expand_line(w, is_loop ? "do" : "if");
   for (uint32_t i = 0; i < stmt->options.n; i++) {
@@ -222,15 +240,20 @@ static void write_selection(struct expand_writer *w, const struct promela_stmt *
     w->continues_line = true;
     w->follows_loop = false;
     w->depth += 3;
-    if (is_loop && w->proctype->kind < PROMELA_NEVER && is_idle(stmt->options.at[i]))
-      expand_line(w, "1 == 1");
-    else
-      write_sequence(w, stmt->options.at[i]);
+    w->is_round = is_round;
+    w->is_beside_else = is_beside_else;
+    write_sequence(w, stmt->options.at[i]);
     w->depth -= 3;
     ends_with_loop |= w->follows_loop;
   }
   expand_line(w, is_loop ? "od" : "fi");
   w->follows_loop = ends_with_loop;
+}
+
+/* Spin keeps a whole byte for each element of an array of bits. */
+static bool is_in_bit_array(const struct promela_expr *target) {
+  const struct promela_variable *v = target->variable;
+  return v != NULL && v->is_array && v->type.base == PROMELA_BIT;
 }
 
 /* Whether Spin makes a select one step depends on its spelling, so it is written out. */
@@ -244,9 +267,10 @@ static void write_select(struct expand_writer *w, const struct promela_stmt *stm
                 target);
     return;
   }
+  const int32_t mask = is_in_bit_array(stmt->target) ? 1 : -1;
   expand_line(w, "if");
   for (uint32_t i = 0; i < n; i++)
-    expand_line(w, ":: %s = %d", target, stmt->a->value + (int32_t)i);
+    expand_line(w, ":: %s = %d", target, (stmt->a->value + (int32_t)i) & mask);
   expand_line(w, "fi");
 }
 
@@ -299,11 +323,10 @@ static const char *condition(struct expand_writer *w, const struct promela_stmt 
   return expand_condition(w, stmt->a);
 }
 
-/* Spin keeps a whole byte for each element of an array of bits. */
 static const char *assignment(struct expand_writer *w, const struct promela_stmt *stmt) {
   const struct promela_variable *v = stmt->target->variable;
   const char *target = expand_value(w, stmt->target);
-  const bool is_cut = v != NULL && v->is_array && v->type.base == PROMELA_BIT;
+  const bool is_cut = is_in_bit_array(stmt->target);
   if (stmt->kind != PROMELA_ASSIGN)
     return is_cut
                ? EXPAND_TEXT(w, "%s = !%s", target, target)

@@ -53,7 +53,9 @@ struct expand_writer {
 
   const struct promela_proctype *proctype; /* the one being written */
   bool in_d_step, in_formula;
-  bool follows_loop;                   /* a break may lead to the next statement */
+  bool is_round;       /* the next sequence is a whole round of a loop */
+  bool is_beside_else; /* the next step opens an option of a selection with an else */
+  bool follows_loop;   /* a break may lead to the next statement */
   const struct promela_stmt *labelled; /* the labels down to this one are already written */
   const struct promela_stmt *chosen;   /* the receive whose message has been chosen */
   const char *index_guard;             /* unless it holds, indices are to be 0; or NULL */
