@@ -148,6 +148,36 @@ def check_an_instance_begins_with_its_own_copy(t):
         t.run("check", t.file("m.pml", f"chan c[2] = [1] of {{ bit }}; active [2] proctype P() {{ short n; {body} }}"))
 
 
+def check_an_empty_each_takes_no_step(t):
+    text = """bit g; inline f(n) { each (k : 1 .. n) { g } }
+active proctype P() { if :: %s :: else -> assert(false) fi }"""
+    for option in ["f(0); g", "{ { f(0) }; f(0) }; g", "any (i : 0 .. 1 where g) f(0); g = i", "atomic { f(0); g }",
+                   "each (i : 0 .. 1) { f(i) }"]:
+        done = t.run("check", t.file("m.pml", text % option), status=1)
+        assert done.stdout.startswith("violated: assertion: false"), (option, done)
+
+
+def check_an_instance_without_a_copy_skips(t):
+    text = "bit g; %s active [2] proctype P() { end: do :: %s :: else od }"
+    wait = "each (q : 0 .. 1 where q %s _pid) { g }"
+    for before, option, n in [("", f"{wait % '<'}; g", 1), ("", f"atomic {{ {{ {wait % '<'} }}; if :: g fi }}", 1),
+                              ("", f"any (k : 0 .. 2) {wait % '<'}; g == k", 1),
+                              ("", f"g = 0 unless {{ {wait % '<'}; g }}", 1),
+                              ("", f"{wait % '=='}; g", 0), ("init { skip }", f"{wait % '=='}; g", 1),
+                              ("", f"{wait % '<'}; g = 1", 0), ("", wait % "<", 0), ("", f"g; {wait % '<'}; g", 0),
+                              ("", f"{wait % '<'}; each (k : 0 .. 1 where g) {{ g }}", 0)]:
+        done = t.run("check", t.file("m.pml", text % (before, option)), "--no-deadlock")
+        assert done.stderr.count("this 'each' is a skip") == n, (option, done)
+
+
+def check_where_on_pid_joins_both_sides_of_unless(t):
+    t.run("check", t.file("m.pml", """byte x[2];
+active [2] proctype P() {
+  if :: any (i : 0 .. 1 where i < _pid) { x[_pid] = 1 } unless { x[_pid] = 2 } :: else fi;
+  assert(x[_pid] == 2 * _pid)
+}"""))
+
+
 def check_a_definition_may_precede_its_proctype(t):
     text = """let inside(p) = P[p]@%s && P[p]:m[1][0] == 0;
 active [2] proctype P() { bit m[2][2]; !exists (p in P) { inside(p) }; cs: skip }

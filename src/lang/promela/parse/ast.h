@@ -147,6 +147,7 @@ struct promela_stmt {
   bool is_counting;   /* made up for the head of a loop */
   bool is_implied;    /* made up for a label without a statement */
   bool is_generated;  /* an `each`, or made up for a binder */
+  bool may_lack_copy; /* an `each` that opens an option is a skip for some instance */
   bool at_start;      /* DECLARE: precedes all statements of the proctype */
   const struct promela_call *inlined; /* BLOCK: the body of this call */
   struct promela_expr *selected; /* in a statement made up for a SELECT's loop: its variable */

@@ -6,7 +6,7 @@
  * A `where` that is not constant becomes part of an option's first step, and in `each` a test
  * before the copy. One that reads only _pid is constant for each instance. It may therefore
  * join any first step, and an `each` that opens an option begins with the first copy that the
- * instance has.
+ * instance has, or is a skip if it has none.
  */
 #include "lang/promela/parse/parser.h"
 
@@ -73,10 +73,17 @@ static bool is_block(const struct promela_stmt *stmt) {
 }
 
 bool promela_is_empty_block(const struct promela_stmt *stmt) {
-  for (uint32_t i = 0; stmt->kind == PROMELA_BLOCK && i < stmt->body->n; i++)
-    if (!promela_is_empty_block(stmt->body->at[i]))
-      return false;
-  return stmt->kind == PROMELA_BLOCK;
+  return stmt->kind == PROMELA_BLOCK && stmt->body->n == 0;
+}
+
+void promela_clear_if_empty(struct promela_stmt *stmt) {
+  if (stmt->kind != PROMELA_BLOCK)
+    return;
+  for (uint32_t i = 0; i < stmt->body->n; i++)
+    if (!promela_is_empty_block(stmt->body->at[i]) || stmt->body->at[i]->labels.n > 0)
+      return;
+  stmt->body->n = 0;
+  stmt->is_generated = true;
 }
 
 /* The index of the first statement that is no empty `each`, or the length. */
@@ -102,7 +109,51 @@ static bool has_else(const struct promela_stmt *stmt) {
   return stmt != NULL && stmt->kind == PROMELA_ELSE;
 }
 
-bool promela_open_option(struct promela_parser *p, struct promela_sequence *sequence) {
+static bool may_block(const struct promela_stmt *stmt) {
+  int32_t value;
+  if (stmt == NULL)
+    return false;
+  if (stmt->kind == PROMELA_EXPR)
+    return !promela_evaluate(stmt->a, PROMELA_NO_PID, &value) || value == 0;
+  if (stmt->kind == PROMELA_UNLESS)
+    return may_block(opening(stmt->body));
+  for (uint32_t i = 0; i < stmt->options.n; i++)
+    if (!may_block(opening(stmt->options.at[i])))
+      return false;
+  return stmt->kind == PROMELA_SEND || stmt->kind == PROMELA_RECEIVE || stmt->where != NULL ||
+         (stmt->options.n > 0 && !stmt->is_generated);
+}
+
+/* The first step of the text after the `each`s that may lack a copy, or NULL. Sets *each to
+ * the first of those. */
+static const struct promela_stmt *step_after_skips(const struct promela_sequence *sequence,
+                                                   const struct promela_stmt **each) {
+  for (uint32_t i = 0; i < sequence->n; i++) {
+    const struct promela_stmt *stmt = sequence->at[i];
+    if (stmt->may_lack_copy) {
+      *each = *each == NULL ? stmt : *each;
+      continue;
+    }
+    if (is_block(stmt) || stmt->kind == PROMELA_UNLESS)
+      stmt = step_after_skips(stmt->body, each);
+    if (stmt != NULL && stmt->kind != PROMELA_DECLARE && stmt->kind != PROMELA_EXCLUSIVE)
+      return stmt;
+  }
+  return NULL;
+}
+
+/* Written out by hand for such an instance, the option would begin with the next statement. */
+static void warn_of_lost_guard(struct promela_parser *p,
+                               const struct promela_sequence *sequence) {
+  const struct promela_stmt *each = NULL, *next = step_after_skips(sequence, &each);
+  if (each != NULL && may_block(next) && !p->model->no_suspects)
+    diag_warning(p->diag, each->span,
+                 "for an instance without a copy, this 'each' is a skip: the option is "
+                 "then chosen even if the next statement blocks");
+}
+
+/* False if the sequence has no step. */
+static bool negate_first_test(struct promela_parser *p, struct promela_sequence *sequence) {
   for (uint32_t i = 0; i < sequence->n; i++) {
     struct promela_stmt *stmt = sequence->at[i];
     struct promela_stmt *last = stmt->kind == PROMELA_IF && stmt->is_generated
@@ -115,10 +166,15 @@ bool promela_open_option(struct promela_parser *p, struct promela_sequence *sequ
     const bool is_open = stmt->kind == PROMELA_BLOCK || stmt->kind == PROMELA_ATOMIC ||
                          stmt->kind == PROMELA_UNLESS;
     const bool declares = stmt->kind == PROMELA_DECLARE || stmt->kind == PROMELA_EXCLUSIVE;
-    if (is_open ? promela_open_option(p, stmt->body) : !declares)
+    if (is_open ? negate_first_test(p, stmt->body) : !declares)
       return true;
   }
   return false;
+}
+
+void promela_open_option(struct promela_parser *p, struct promela_sequence *sequence) {
+  warn_of_lost_guard(p, sequence);
+  negate_first_test(p, sequence);
 }
 
 struct joining {
@@ -156,6 +212,8 @@ static bool join(struct promela_parser *p, struct promela_sequence *sequence,
     j.is_atomic |= stmt->kind != PROMELA_BLOCK;
     return join(p, stmt->body, j);
   }
+  if (stmt != NULL && stmt->kind == PROMELA_UNLESS && j.is_per_instance)
+    return join(p, stmt->body, j) && join(p, stmt->escape, j);
   if (is_choice && (j.is_per_instance || stmt->kind == PROMELA_IF)) {
     for (uint32_t k = 0; k < stmt->options.n; k++)
       if (!join(p, stmt->options.at[k], j))
@@ -331,6 +389,24 @@ static bool mark_first_rounds(struct rounds *rounds, bool *may_be_empty) {
   return true;
 }
 
+/* True if an instance of the current proctype has none of the rounds. One that is not active
+ * may have any pid. */
+static bool lacks_round(const struct promela_parser *p, const struct rounds *rounds) {
+  const uint32_t n = p->proctype->n_active;
+  uint32_t first = 0;
+  for (uint32_t i = 0; i < p->proctype->index; i++)
+    first += p->model->proctypes.at[i]->n_active;
+  for (uint32_t pid = first; pid < first + n; pid++) {
+    int32_t holds = 0;
+    for (const struct round *r = rounds->at; r < rounds->at + rounds->n && holds == 0; r++)
+      if (r->copy.where == NULL || !promela_evaluate(r->copy.where, (int32_t)pid, &holds))
+        holds = 1;
+    if (holds == 0)
+      return true;
+  }
+  return n == 0;
+}
+
 /* Appends a selection of each instance's first round, from `heads`, and then the rounds of
  * `tails` under the condition that they are not its first. */
 static bool add_per_instance(struct promela_parser *p, struct promela_sequence *out,
@@ -377,6 +453,7 @@ bool promela_parse_each(struct promela_parser *p, struct promela_stmt *stmt) {
   if (!promela_unroll(p, &(struct promela_binder){"each", true, parse_round, &rounds}))
     return false;
   if (rounds.is_at_guard && mark_first_rounds(&rounds, &may_be_empty)) {
+    stmt->may_lack_copy = may_be_empty && lacks_round(p, &rounds);
     promela_rewind(p, &start);
     return promela_unroll(p, &(struct promela_binder){"each", true, parse_round, &tails}) &&
            (add_per_instance(p, stmt->body, &rounds, &tails, may_be_empty) || promela_stop(p));

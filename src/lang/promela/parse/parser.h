@@ -476,10 +476,11 @@ bool promela_parse_any(struct promela_parser *, struct promela_options *);
 bool promela_parse_each(struct promela_parser *, struct promela_stmt *);
 /* True of a block without a step, which only an empty `each` makes. */
 bool promela_is_empty_block(const struct promela_stmt *);
+/* Makes a block or call that holds only empty `each`s one itself, so that it takes no step. */
+void promela_clear_if_empty(struct promela_stmt *);
 /* Prepares a sequence for sharing its first location with others. An `each` there skips its
- * first copy by a negated test, since an `else` would also wait for them. False if the sequence
- * has no step. */
-bool promela_open_option(struct promela_parser *, struct promela_sequence *);
+ * first copy by a negated test, since an `else` would also wait for them. */
+void promela_open_option(struct promela_parser *, struct promela_sequence *);
 
 /* ---- type.c ---- */
 

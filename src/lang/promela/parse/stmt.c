@@ -484,6 +484,7 @@ static struct promela_stmt *parse_stmt(struct promela_parser *p) {
   if (ok) {
     stmt->first_token = first;
     stmt->end_token = p->n_consumed;
+    promela_clear_if_empty(stmt);
   }
   p->depth--;
   p->has_statements = true;
