@@ -157,7 +157,7 @@ active proctype P() { if :: %s :: else -> assert(false) fi }"""
         assert done.stdout.startswith("violated: assertion: false"), (option, done)
 
 
-def check_an_instance_without_a_copy_skips(t):
+def check_an_instance_without_a_copy_loses_no_guard(t):
     text = "bit g; %s active [2] proctype P() { end: do :: %s :: else od }"
     wait = "each (q : 0 .. 1 where q %s _pid) { g }"
     for before, option, n in [("", f"{wait % '<'}; g", 1), ("", f"atomic {{ {{ {wait % '<'} }}; if :: g fi }}", 1),
@@ -166,8 +166,8 @@ def check_an_instance_without_a_copy_skips(t):
                               ("", f"{wait % '=='}; g", 0), ("init { skip }", f"{wait % '=='}; g", 1),
                               ("", f"{wait % '<'}; g = 1", 0), ("", wait % "<", 0), ("", f"g; {wait % '<'}; g", 0),
                               ("", f"{wait % '<'}; each (k : 0 .. 1 where g) {{ g }}", 0)]:
-        done = t.run("check", t.file("m.pml", text % (before, option)), "--no-deadlock")
-        assert done.stderr.count("this 'each' is a skip") == n, (option, done)
+        done = t.run("check", t.file("m.pml", text % (before, option)), "--no-deadlock", status=2 * n)
+        assert done.stderr.count("some instance has no copy") == n, (option, done)
 
 
 def check_where_on_pid_joins_both_sides_of_unless(t):

@@ -347,6 +347,8 @@ def compare(cairn, model):
     found, expected = (observe(cairn, printer(model).text()) for printer in (WithForms, Plain))
     if "too large" in (found, expected):
         return "too large"
+    if isinstance(found, str) and "some instance has no copy" in found:
+        return "refused"
     if isinstance(found, str) or isinstance(expected, str):
         return f"FAIL: {found if isinstance(found, str) else expected}"
     differences = [key for key in found if found[key] != expected[key]]
@@ -369,7 +371,7 @@ def main():
     print(", ".join(f"{outcome} {n}" for outcome, n in sorted(counts.items())))
     is_thin = counts["same"] + counts["failed"] < 0.7 * args.count
     if is_thin:
-        print("FAIL: too many models are too large")
+        print("FAIL: too many models are too large or refused")
     print(f"{counts['same']} passed, {counts['failed']} failed")
     return 1 if counts["failed"] or is_thin else 0
 

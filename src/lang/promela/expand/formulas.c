@@ -68,10 +68,9 @@ static const char *claim_text(struct expand_writer *w, const struct format_autom
   char *text = NULL;
   size_t length = 0;
   FILE *file = open_memstream(&text, &length);
-  if (file == NULL)
-    arena_fail(w->arena);
-  format_never(file, a);
-  const bool is_complete = fclose(file) == 0;
+  if (file != NULL)
+    format_never(file, a);
+  const bool is_complete = file != NULL && fclose(file) == 0;
   arena_at_close(w->arena, free, text);
   if (!is_complete)
     arena_fail(w->arena);

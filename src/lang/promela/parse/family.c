@@ -142,14 +142,17 @@ static const struct promela_stmt *step_after_skips(const struct promela_sequence
   return NULL;
 }
 
-/* Written out by hand for such an instance, the option would begin with the next statement. */
-static void warn_of_lost_guard(struct promela_parser *p,
-                               const struct promela_sequence *sequence) {
+/* For such an instance the option would have to begin with the next statement, but all
+ * instances share their statements. If that cannot block, the skip makes no difference. */
+static void refuse_lost_guard(struct promela_parser *p,
+                              const struct promela_sequence *sequence) {
   const struct promela_stmt *each = NULL, *next = step_after_skips(sequence, &each);
-  if (each != NULL && may_block(next) && !p->model->no_suspects)
-    diag_warning(p->diag, each->span,
-                 "for an instance without a copy, this 'each' is a skip: the option is "
-                 "then chosen even if the next statement blocks");
+  if (each != NULL && may_block(next) &&
+      promela_soft_error(
+          p, (struct promela_position){.span = each->span, .call = each->call},
+          "some instance has no copy of this 'each', so it cannot open an option in "
+          "which a statement that may block comes next"))
+    promela_hint(p, "begin the option with a condition that says when it can be taken");
 }
 
 /* False if the sequence has no step. */
@@ -173,7 +176,7 @@ static bool negate_first_test(struct promela_parser *p, struct promela_sequence 
 }
 
 void promela_open_option(struct promela_parser *p, struct promela_sequence *sequence) {
-  warn_of_lost_guard(p, sequence);
+  refuse_lost_guard(p, sequence);
   negate_first_test(p, sequence);
 }
 
