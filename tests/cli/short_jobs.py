@@ -186,8 +186,9 @@ def check_every_three_methods_resume(t):
     assert expect_all_resumed(t, combinations(3)) > 900
 
 
+@large
 def check_a_cache_loads_in_the_budget_that_wrote_it(t):
-    """The store has grown into the memory that a fresh search holds back."""
+    """The store has grown into the memory that a fresh search holds back. The sizes fit only the release build."""
     t.file("m.dve", GRID.replace("SIDE", "15"))
     for mib in 2.3, 2.5:
         words = ["m.dve", "--memory", t.room(mib)]
