@@ -35,7 +35,9 @@ static void examine_stmt(const struct promela_stmt *stmt) {
     examine_expr(stmt->arguments.at[i]);
   for (uint32_t i = 0; i < stmt->options.n; i++)
     examine_sequence(stmt->options.at[i]);
-  if (stmt->body != NULL)
+  const bool is_empty_each =
+      stmt->kind == PROMELA_BLOCK && stmt->is_generated && stmt->body->n == 0;
+  if (stmt->body != NULL && !is_empty_each)
     examine_sequence(stmt->body);
   if (stmt->escape != NULL)
     examine_sequence(stmt->escape);

@@ -99,7 +99,7 @@ enum promela_stmt_kind {
   PROMELA_C_CODE
 };
 
-/* A list of statements. */
+/* A list of statements. Only that of a generated block can be empty. */
 struct promela_sequence {
   struct span span;
   struct promela_stmt **at;
