@@ -33,7 +33,7 @@ static const char *sorted_values(struct expand_writer *w, const struct promela_s
                                  const struct promela_channel *c) {
   const struct types types = field_types(w, c);
   const char *text = "";
-  for (uint32_t i = 0, field = 0; i < stmt->arguments.n; i++) {
+  for (uint32_t i = 0, field = 0; i < stmt->arguments.n && field < types.n; i++) {
     const struct promela_expr *e = stmt->arguments.at[i];
     struct expand_scalars scalars = {0};
     if (e->type.base != PROMELA_STRUCT) {
@@ -41,7 +41,7 @@ static const char *sorted_values(struct expand_writer *w, const struct promela_s
       continue;
     }
     expand_struct_scalars(w, "", e->type.structure, &scalars);
-    for (uint32_t k = 0; k < scalars.n; k++)
+    for (uint32_t k = 0; k < scalars.n && field < types.n; k++)
       if (scalars.at[k].variable->type.bits > types.at[field++]->bits)
         expand_refuse(w, e->span, "this struct in a message of narrower fields",
                       "send its fields one by one");
@@ -222,7 +222,7 @@ void expand_message(struct expand_writer *w, const struct promela_stmt *stmt) {
     expand_refuse(w, stmt->span, "a trace of an unordered channel", "use assertions instead");
   } else if (kind.unordered != NULL && count_fields(stmt) != kind.unordered->n_scalars) {
     expand_refuse(w, stmt->span, "this message of an unordered channel", "give it all fields");
-  } else if (stmt == w->chosen) {
+  } else if (kind.unordered != NULL && stmt == w->chosen) {
     take_chosen(w, stmt, kind.unordered);
   } else if (expand_has_choice(w, stmt)) {
     expand_refuse(w, stmt->span, "this receive within a d_step", "make it the first statement");

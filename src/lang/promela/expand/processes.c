@@ -7,6 +7,7 @@
 #include "lang/promela/expand/writer.h"
 #include "lang/promela/parse/evaluate.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- locals ---- */
@@ -87,6 +88,7 @@ static void check_setup(struct expand_writer *w) {
 
 static void write_setup(struct expand_writer *w) {
   const struct promela_proctype *setup = w->model->initially, *first = w->first;
+  assert(setup != NULL);
   expand_begin(w, "atomic /* initially */");
   w->has_sent = false;
   if (expand_statements(w, &setup->body))

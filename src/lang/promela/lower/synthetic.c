@@ -179,7 +179,8 @@ struct synthetic_for synthetic_for(struct arena *arena, struct promela_proctype 
                                    const struct promela_stmt *stmt) {
   struct synthetic_for parts = {0};
   struct promela_expr *target = stmt->target, *a = stmt->a, *b = stmt->b;
-  enum promela_expr_kind test = stmt->kind == PROMELA_SELECT ? PROMELA_LT : PROMELA_LE;
+  const bool is_select = stmt->kind == PROMELA_SELECT;
+  enum promela_expr_kind test = is_select ? PROMELA_LT : PROMELA_LE;
   if (stmt->kind == PROMELA_FOR_IN && stmt->a->type.base == PROMELA_CHAN &&
       (!stmt->a->variable->is_array || stmt->a->a != NULL)) {
     target = counter(arena, p, stmt);
@@ -199,7 +200,7 @@ struct synthetic_for synthetic_for(struct arena *arena, struct promela_proctype 
   parts.increment = new_stmt(arena, PROMELA_INCREMENT, stmt);
   parts.increment->target = target;
   parts.start->is_counting = parts.condition->is_counting = parts.increment->is_counting = true;
-  if (stmt->kind == PROMELA_SELECT)
+  if (is_select)
     parts.start->selected = parts.condition->selected = parts.increment->selected = target;
   else
     parts.otherwise = new_stmt(arena, PROMELA_ELSE, stmt);
