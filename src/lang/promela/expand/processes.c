@@ -7,7 +7,6 @@
 #include "lang/promela/expand/writer.h"
 #include "lang/promela/parse/evaluate.h"
 
-#include <assert.h>
 #include <string.h>
 
 /* ---- locals ---- */
@@ -88,7 +87,6 @@ static void check_setup(struct expand_writer *w) {
 
 static void write_setup(struct expand_writer *w) {
   const struct promela_proctype *setup = w->model->initially, *first = w->first;
-  assert(setup != NULL);
   expand_begin(w, "atomic /* initially */");
   w->has_sent = false;
   if (expand_statements(w, &setup->body))
@@ -194,7 +192,7 @@ void expand_processes(struct expand_writer *w) {
     const struct promela_proctype *p = w->model->proctypes.at[i];
     if (p != w->first || w->first_copy != NULL)
       write_proctype(w, p, false);
-    if (p == w->first)
+    if (w->model->initially != NULL && p == w->first)
       write_proctype(w, p, true);
   }
 }
