@@ -109,7 +109,7 @@ static const char *guarded_channel(struct expand_writer *w, const struct promela
                   "index the channel only with constants and _pid");
   for (uint32_t i = count_fields(stmt); i > 0; i--)
     fields = expand_join(w, fields, ", ", "int");
-  const char *nobody =
+  const char *unused =
       expand_helper(w, false, "chan", stmt->kind == PROMELA_SEND ? "no_receiver" : "no_sender",
                     EXPAND_TEXT(w, " = [0] of { %s }", fields));
   const char *where = w->index_guard = expand_value(w, stmt->where);
@@ -117,7 +117,7 @@ static const char *guarded_channel(struct expand_writer *w, const struct promela
   w->index_guard = NULL;
   const char *yes =
       expand_helper(w, true, "byte", "included", EXPAND_TEXT(w, " = %s", channel));
-  const char *no = expand_helper(w, true, "byte", "excluded", EXPAND_TEXT(w, " = %s", nobody));
+  const char *no = expand_helper(w, true, "byte", "excluded", EXPAND_TEXT(w, " = %s", unused));
   return expand_helper(w, true, "chan", "via",
                        EXPAND_TEXT(w, " = (%s -> %s : %s)", where, yes, no));
 }
