@@ -58,6 +58,8 @@ struct ir_model {
   bool uses_last;
   struct span priority_use, last_use,
       status_use;                   /* first uses; status_use is of enabled() or pc_value() */
+  struct span first_fairness;       /* the first mark of fairness; no source if there is none */
+  bool assumes_fairness;            /* some claim does */
   bool wants_control;               /* ir_control() will be called */
   bool wants_backward, wants_lists; /* predecessors are needed; so is code that lists them */
   const struct observed *assumed;   /* assumed in computing predecessors, or NULL */
@@ -147,6 +149,10 @@ void ir_add_variable(struct ir_model *, struct ir_variable *, struct ir_process 
  * `description` is used in messages and is not copied. */
 void ir_add_acceptance(struct ir_model *, const char *description, struct span,
                        struct ir_expr *);
+
+/* Sets `assumes_fairness` in the claims whose verdict the marks of fairness can change. Call it
+ * once their stutter invariance is known. */
+void ir_assume_fairness(struct ir_model *);
 
 /* ---- hidden variables ---- */
 
@@ -253,6 +259,10 @@ const uint32_t *ir_edges_first(struct arena *, const struct ir_process *);
  * Requires the layout, and the actions of the edges as they will run. The sets may be too
  * large, but never too small: the reductions rely on that. */
 void ir_access(const struct ir_model *, const struct ir_actions *, struct ts_shape *);
+
+/* The part of ir_access() for a model with marks of fairness. `mover` is by action. */
+void ir_add_conditions(const struct ir_model *, const struct ir_actions *,
+                       struct ts_mover **mover, struct ts_shape *);
 
 /* The interpreter of the model (ts/stepper.h), in its arena. */
 const struct ts_stepper *ir_stepper(const struct ir_model *, const struct ir_actions *,

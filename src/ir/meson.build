@@ -16,7 +16,7 @@ ir_sources = [
   'model/atomic_loops.c', 'model/channel_kinds.c', 'model/fault_sites.c', 'model/fault_order.c',
   'model/hidden.c', 'model/invariants.c', 'model/monitor.c', 'model/priorities.c', 'model/shape_notes.c',
   'model/positions.c', 'model/properties.c', 'model/range.c', 'model/static_value.c', 'model/subexpr.c',
-  'model/channel_family.c', 'model/starts.c', 'model/variable_uses.c', 'model/visit.c',
+  'model/channel_family.c', 'model/conditions.c', 'model/starts.c', 'model/variable_uses.c', 'model/visit.c',
   'opt/calls.c', 'opt/clear.c', 'opt/dead.c', 'opt/merge.c',
   'opt/relevance.c', 'opt/slice.c', 'opt/stall.c', 'opt/stay.c', 'opt/unreduce.c',
   'step/dve.c', 'step/effects.c', 'step/expr.c', 'step/options.c', 'step/processes.c', 'step/promela.c', 'step/stepper.c',

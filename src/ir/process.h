@@ -3,6 +3,7 @@
 #ifndef CAIRN_IR_PROCESS_H
 #define CAIRN_IR_PROCESS_H
 
+#include "ir/fairness.h"
 #include "ir/types.h"
 #include "ts/weak.h"
 
@@ -109,6 +110,7 @@ struct ir_edge {
   const char *shown;   /* the statement's text if that is not the span's, or NULL */
   const char *written; /* `shown` for all copies of an unrolled statement, or NULL */
   const struct ir_expr *instances; /* for reports: false in those that lack it; or NULL */
+  const struct ir_marked *marked;  /* NULL if it opens no option with a mark of fairness */
   const char *key;                 /* as in struct ts_mover */
   const struct ts_call *call;      /* as in struct ts_mover */
   const char *sync_text;           /* the source text of `sync`, or NULL */
@@ -173,6 +175,8 @@ struct ir_process {
   bool is_property;              /* a property automaton, which is not part of the system */
   bool is_exempt;                /* fairness does not apply to its instances */
   bool accepts;                  /* has an acceptance condition other than IR_ACCEPTING */
+  const struct ir_fairness *fairness; /* its own mark, or NULL */
+  uint32_t n_option_marks;
   struct {
     struct ir_buffer *at;
     uint32_t n, capacity;

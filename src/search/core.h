@@ -19,6 +19,7 @@
 
 #include "store/deferral.h"
 #include "ts/claim.h"
+#include "ts/fairness.h"
 #include "ts/hash.h"
 
 /* The most rows that are put into the store in one range. */
@@ -224,9 +225,14 @@ static inline uint32_t search_n_pairs(const struct search *s) {
   return s->shape->product_of == NULL ? 0 : s->shape->product_of->n_pairs;
 }
 
-/* True if a cycle with all marks may still be excluded, by --fairness or by a premise. */
+/* True under --fairness, and under that which the model states. */
+static inline bool search_assumes_fairness(const struct search *s) {
+  return s->options->fairness != SEARCH_UNFAIR || ts_assumed_fairness(s->shape) != NULL;
+}
+
+/* True if a cycle with all marks may still be excluded, by fairness or by a premise. */
 static inline bool search_needs_fair_cycle(const struct search *s) {
-  return s->options->fairness != SEARCH_UNFAIR || search_n_pairs(s) > 0;
+  return search_assumes_fairness(s) || search_n_pairs(s) > 0;
 }
 
 /* As store_deferral.pending(); 0 for other stores. */

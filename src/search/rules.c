@@ -47,7 +47,8 @@ static bool cycles_without_numbers(const struct rules_case *c) {
 }
 
 static bool fairness_unsupported(const struct rules_case *c) {
-  return looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR &&
+  return looks_for_cycles(c) &&
+         (c->search->fairness != SEARCH_UNFAIR || (c->asked & RULES_STATED)) &&
          !(engine_needs(c) & ENGINE_FAIR);
 }
 
@@ -647,7 +648,7 @@ const struct rule rules[] = {
      "use --store {stores that number}", "--ltl []<>x==0 --cycles owcty --store tree",
      "--ltl []<>x==0 --cycles owcty --store full", false},
     {"fairness", fairness_unsupported,
-     "--fairness needs strongly connected components, which --cycles {cycles} does not compute",
+     "fairness needs strongly connected components, which --cycles {cycles} does not compute",
      "use --cycles {engines that judge fairness}",
      "--ltl []<>x==0 --cycles ndfs --fairness weak",
      "--ltl []<>x==0 --cycles scc --fairness weak", false},

@@ -122,6 +122,8 @@ struct claim {
   /* Finite runs of the system are ignored. Otherwise their last state repeats forever (the
    * stutter extension). */
   bool ignores_finite_runs;
+  /* Its runs are those of the model's stated fairness (ts/fairness.h), and so may stop. */
+  bool assumes_fairness;
   bool stutter_invariant; /* repeating a letter never affects acceptance */
   /* If the claim may count steps: a claim with the same atoms that accepts each run which
    * differs from an accepted one only in repeated letters; or NULL. A reduced search that finds
@@ -171,6 +173,11 @@ static inline bool claim_is_label(const struct claim *claim) {
 static inline bool claim_has_name(const struct claim *claim, const char *name) {
   return strcmp(claim->name, name) == 0 ||
          (claim->alias != NULL && strcmp(claim->alias, name) == 0);
+}
+
+/* True if a cycle with all marks may still be excluded, by a pair or by stated fairness. */
+static inline bool claim_has_premises(const struct claim *c) {
+  return c->n_pairs > 0 || (c->assumes_fairness && c->has_cycles);
 }
 
 /* The number of atoms that a search reads, from first_atom on: the claim's and its pairs'. */

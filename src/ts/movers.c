@@ -6,9 +6,11 @@
 #include "ts/movers.h"
 
 #include "ts/events.h"
+#include "ts/fairness.h"
 
 enum {
   TRACE_WORDS = 65536,
+  STOP_TRACE_WORDS = 8192, /* on the stack */
   MAX_STEPS = 256,
   ROWS = 8,
   BATCHES_PER_POLL = 64,
@@ -64,7 +66,22 @@ static bool grow_trace(struct movers *m) {
   return true;
 }
 
-/* Fires the event again and follows its steps from the last one back. */
+bool movers_omit(const struct ts_shape *shape, uint32_t previous, uint32_t action) {
+  return shape->fairness != NULL && previous != TS_NONE &&
+         shape->action[previous].mover->component == shape->action[action].mover->component;
+}
+
+/* Follows the steps of the traced event from the last one back. */
+static void visit_steps(const struct movers *m, movers_visit *visit, void *context) {
+  const struct ts_trace *t = &m->trace;
+  for (uint32_t at = t->last; at != TS_NONE && at + 3 < t->capacity; at = t->at[at + 2]) {
+    const uint32_t before = t->at[at + 2], action = t->at[at + 3];
+    if (!movers_omit(m->ts->shape, before == TS_NONE ? TS_NONE : t->at[before + 3], action))
+      movers_of_action(m, action, visit, context);
+  }
+}
+
+/* Fires the event again to learn its steps. */
 static void visit_traced(struct movers *m, const uint8_t *state, uint32_t length,
                          struct ts_event event, movers_visit *visit, void *context) {
   uint8_t *row = m->rows + (size_t)ROWS * ts_stride(m->ts->shape);
@@ -75,9 +92,7 @@ static void visit_traced(struct movers *m, const uint8_t *state, uint32_t length
     if (!ts_fire_traced(m->ts, state, length, event, &edge, row, &m->trace))
       return;
   } while (m->trace.n > m->trace.capacity && grow_trace(m));
-  for (uint32_t at = m->trace.last; at != TS_NONE && at + 3 < m->trace.capacity;
-       at = m->trace.at[at + 2])
-    movers_of_action(m, m->trace.at[at + 3], visit, context);
+  visit_steps(m, visit, context);
 }
 
 static bool lists_steps(const struct ts *ts) {
@@ -138,6 +153,31 @@ bool movers_of_state(struct movers *m, const uint8_t *state, uint32_t length,
       return false;
   }
   return !ts_events_are_stopped(&events);
+}
+
+static void forbid_stop(void *may_stop, const struct ts_mover *mover) {
+  *(bool *)may_stop &= mover->n_enabled == 0;
+}
+
+/* The receivers of an event that outgrows the trace are overlooked, which only adds runs. */
+int32_t movers_test_stop(const struct ts *ts, const uint8_t *state, uint32_t length,
+                         struct ts_batch one, bool *may_stop) {
+  uint32_t word[STOP_TRACE_WORDS];
+  struct movers m = {.ts = ts};
+  struct ts_event cursor = {0, 0};
+  int32_t status = TS_MORE;
+  one.capacity = 1;
+  one.trace = &m.trace;
+  for (*may_stop = true; *may_stop && status == TS_MORE;) {
+    one.n = 0;
+    m.trace = (struct ts_trace){.at = word, .capacity = STOP_TRACE_WORDS, .last = TS_NONE};
+    status = ts_code(ts)->successors(ts, state, length, &cursor, ts->shape->fairness->idle, &one);
+    if (status == TS_STOPPED || one.n == 0)
+      continue;
+    movers_of_action(&m, one.edge->event.action, forbid_stop, may_stop);
+    visit_steps(&m, forbid_stop, may_stop);
+  }
+  return status == TS_STOPPED ? TS_STOPPED : TS_DONE;
 }
 
 void movers_allow_stop(struct movers *m, int32_t (*tick)(void *), void *context) {

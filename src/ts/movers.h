@@ -2,7 +2,8 @@
  *
  * A process takes part alone, as the sender or the receiver of a rendezvous, or in any step of
  * an atomic sequence. It is enabled if it takes part in some event of the state. Fairness and
- * the description of a lasso share this definition.
+ * the description of a lasso share this definition. In a model that states its fairness, only
+ * the step with which a process begins its part is visited, since that decides its conditions.
  */
 #ifndef CAIRN_TS_MOVERS_H
 #define CAIRN_TS_MOVERS_H
@@ -37,5 +38,14 @@ void movers_of_action(const struct movers *, uint32_t action, movers_visit *, vo
 /* Visits the movers of all events of the state. False if that was cut short. */
 bool movers_of_state(struct movers *, const uint8_t *state, uint32_t length, movers_visit *,
                      void *context);
+
+/* True if the process of a step has also made the one before it in the event, whose action is
+ * TS_NONE at the start, so that the step is not to be visited. */
+bool movers_omit(const struct ts_shape *, uint32_t previous, uint32_t action);
+
+/* For a model that states its fairness: sets *may_stop if the state enables no condition. The
+ * batch is scratch space for one row. Returns TS_DONE or TS_STOPPED. */
+int32_t movers_test_stop(const struct ts *, const uint8_t *state, uint32_t length,
+                         struct ts_batch, bool *may_stop);
 
 #endif

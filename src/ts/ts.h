@@ -142,6 +142,9 @@ struct ts_mover {     /* one process's part of an action */
   bool is_merged;       /* the next step of its process is in the same event only by merging */
   uint32_t statement;   /* its index in ts_notes.statement, if there are any */
   uint32_t fence_place; /* 1 + the place in struct ts_weak that comes right after it, or 0 */
+  /* The conditions of ts/fairness.h that it takes. It also enables the first n_enabled. */
+  const uint32_t *condition;
+  uint32_t n_taken, n_enabled;
   const struct ts_owner *owner; /* may be NULL */
   const char *name;             /* the process's name; NULL: use the component's name */
   const char *from, *to;        /* control locations, or NULL */
@@ -275,6 +278,7 @@ enum ts_flaw {
 struct ts_control;
 struct ts_explain;
 struct ts_facts;
+struct ts_fairness;
 struct ts_group;
 struct ts_shape;
 struct ts_stepper;
@@ -380,6 +384,7 @@ struct ts_shape {
   const uint32_t *group_start;
   const struct ts_range *group;
   const struct ts_facts *facts;       /* ts/facts.h; NULL if nothing is assumed */
+  const struct ts_fairness *fairness; /* ts/fairness.h; NULL if the model states none */
   const struct ts_control *control;   /* ts/control.h; NULL unless requested and known */
   const struct ts_symmetry *symmetry; /* ts/symmetry.h; NULL unless requested */
   const struct ts_group *renamings; /* set in a quotient (quotient.h) or its product; or NULL */

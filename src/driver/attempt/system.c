@@ -40,6 +40,9 @@ static struct ts_group *group_of(const struct ts_shape *shape, const struct clai
 static bool choose_group(struct system *s, const struct loaded *l, const struct claim *claim) {
   static const struct ts_group unfair = {
       .obstacle.cause = "--fairness follows each process round a cycle", .has_copies = true};
+  static const struct ts_group stated = {
+      .obstacle.cause = "stated fairness follows each condition round a cycle",
+      .has_copies = true};
   static const struct ts_group useless = {
       .obstacle.cause = "renaming saves too few of the first states", .has_copies = true};
   static const struct ts_group costly = {
@@ -53,7 +56,9 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
   s->symmetry = group;
   if (!symmetry_is_applied(group))
     return true;
-  if (l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR && !s->ignores_fairness &&
+  if (claim != NULL && claim->assumes_fairness)
+    s->symmetry = &stated;
+  else if (l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR && !s->ignores_fairness &&
       claim != NULL && claim->has_cycles && group->has_fair_member)
     s->symmetry = &unfair;
   else if (!l->names_symmetry && l->needs_unreached &&

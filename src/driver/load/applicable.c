@@ -130,7 +130,22 @@ const char *applicable_to_language(struct loaded *l) {
   return NULL;
 }
 
+static const char *check_fairness(const struct loaded *l) {
+  const struct option_value *v = l->o->value;
+  if (l->model == NULL || l->model->first_fairness.source == NULL ||
+      !(v[OPTION_FAIRNESS].given || v[OPTION_UNFAIR].given))
+    return NULL;
+  const struct ts_position at = ir_position(l->model->first_fairness);
+  return arena_printf(l->arena,
+                      "the model states its own fairness (%s:%u): leave out --%s, and mark "
+                      "its proctypes or options instead",
+                      at.file, at.line, v[OPTION_FAIRNESS].given ? "fairness" : "unfair");
+}
+
 const char *applicable_to_model(struct loaded *l) {
+  const char *conflict = check_fairness(l);
+  if (conflict != NULL)
+    return conflict;
   check_unused(l);
   warn_excluded(l, applicable_features(l), l->model != NULL ? REDUCE_ALL : REDUCE_POR);
   if (l->model != NULL && ir_excludes(l->model, REDUCE_DEAD)) /* and so all others */

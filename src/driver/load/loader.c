@@ -130,6 +130,7 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
     return false;
   /* Finds out which claims allow reductions, unless only the basic ones are wanted. */
   language_analyse_claims(l->model, loaded_keeps_basic(l));
+  ir_assume_fairness(l->model);
   /* Mutations are judged by the statements as they are written. */
   return l->weak.model == TS_SC || l->how.mutations != NULL ||
          ir_add_weak_memory(l->model, &l->weak, l->diag);
@@ -611,7 +612,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
       l->reductions & ~(l->how.legacy.lacks_symmetry ? (unsigned)REDUCE_SYMMETRY : 0u);
   l->model->shares_searches = l->shares_searches;
   l->model->is_distributed = l->o->value[OPTION_MPI].given;
-  l->model->merging = l->merging;
+  l->model->merging = l->model->assumes_fairness ? TS_MERGE_FAIR : l->merging;
   l->model->checked = l->checked;
   l->native = native_open(l->model, &options, l->budget, &failure);
   const bool was_cut = phase_end();

@@ -85,7 +85,7 @@ static const struct engine *engine_of(const struct plan *p, const struct claim *
                              ? (p->search.order.kind->traits & FRONTIER_NUMBERED) != 0
                              : partitions > 0;
   if (name == NULL || strcmp(name, "auto") == 0)
-    name = p->search.fairness != SEARCH_UNFAIR || claim->n_pairs > 0 ? "scc"
+    name = p->search.fairness != SEARCH_UNFAIR || claim_has_premises(claim) ? "scc"
            : by_levels                                               ? "owcty"
                                                                      : "ndfs";
   return engine_by_name(name);
@@ -153,7 +153,8 @@ bool plan_needs_fairness(const struct plan *p, const struct plan_task *task) {
 }
 
 bool plan_has_pairs(const struct plan *p, const struct plan_task *task) {
-  return task->claim != TS_NONE && plan_claim(p, task)->n_pairs > 0 && !p->mode.skips_cycles;
+  return task->claim != TS_NONE && claim_has_premises(plan_claim(p, task)) &&
+         !p->mode.skips_cycles;
 }
 
 /* The implied task reports deadlocks only on request. */
@@ -188,7 +189,8 @@ struct rules_case plan_case(const struct plan *p, const struct plan_task *task,
   struct rules_case c = p->methods.combination;
   c.search = search;
   c.asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_NO_PREDECESSORS |
-                         RULES_COMPONENTS | RULES_FORMULAS);
+                         RULES_COMPONENTS | RULES_FORMULAS | RULES_STATED);
+  c.asked |= claim != NULL && claim->assumes_fairness ? RULES_STATED : 0u;
   c.asked |= loaded_keeps_basic(p->loaded) ? RULES_BASIC : 0u;
   c.asked |= plan_needs_components(p, task) ? RULES_COMPONENTS : 0u;
   c.asked |= plan_answers_queries(p, task) && task->query == NULL ? RULES_FORMULAS : 0u;
@@ -275,11 +277,14 @@ static const char *refusal(const struct plan *p) {
 static void warn_no_por(const struct plan *p) {
   for (uint32_t i = 0; i < p->n_tasks && (p->loaded->named & REDUCE_POR); i++) {
     const struct claim *claim = plan_claim(p, &p->task[i]);
-    if (claim != NULL && !claim->stutter_invariant && p->loaded->ts->shape->control != NULL &&
-        (!claim_counts_only_errors(claim) || options_keep_going(p->o)))
-      fprintf(p->o->messages,
-              "warning: --reduce por leaves nothing out for %s: it may count steps\n",
-              claim->description);
+    if (claim == NULL || p->loaded->ts->shape->control == NULL)
+      continue;
+    const bool counts = !claim->stutter_invariant &&
+                        (!claim_counts_only_errors(claim) || options_keep_going(p->o));
+    if (counts || claim->assumes_fairness)
+      fprintf(p->o->messages, "warning: --reduce por leaves nothing out for %s: %s\n",
+              claim->description,
+              counts ? "it may count steps" : "the model states its fairness");
   }
 }
 

@@ -7,7 +7,8 @@
  * Partial order reduction gains less under weak fairness, and is unsound under strong fairness.
  * But a property that holds on all runs holds on the fair ones, so the reduced search ignores
  * fairness until it finds a cycle. Likewise, it replaces a claim that may count steps by its
- * stutter closure (ts/claim.h) until it finds an error.
+ * stutter closure (ts/claim.h) until it finds an error. Stated fairness gets no such pass:
+ * without its conditions a run could stop anywhere, which violates almost every formula.
  */
 #include "driver/plan/stages.h"
 
@@ -132,6 +133,11 @@ struct stages_reductions stages_reductions(const struct plan *p, const struct pl
   struct stages_reductions found = unfair_reductions(p, task);
   if (task->query == NULL) /* a slice may be small enough, even if the net is not */
     found.obstacle = model_obstacle(l, is_fair);
+  const bool is_stated = claim != NULL && claim->assumes_fairness;
+  if (is_stated && !(found.obstacle.reductions & REDUCE_POR))
+    found.obstacle = (struct plan_obstacle){found.obstacle.reductions | REDUCE_POR,
+                                            "stated fairness", NULL,
+                                            ir_position(l->model->first_fairness)};
   const unsigned off = found.obstacle.reductions | (p->mode.omits_por ? REDUCE_POR : 0u);
   /* Unless all are ruled out, the other passes consult the table themselves. */
   found.of_model &= off == REDUCE_ALL ? 0 : ~(off & REDUCE_MERGE);

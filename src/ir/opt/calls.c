@@ -236,7 +236,7 @@ bool ir_may_let_stay(const struct ir_model *m, const struct ts_shape *shape) {
   for (uint32_t i = m->n_active; m->runs_anywhere && i < m->n_slots; i++)
     for (uint32_t k = 0; k < m->slot[i].n_instances; k++)
       differ |= k > 0 || m->slot[i].instance[k].process->n_parameters > 0;
-  return differ && !may_reach_limit(m) && ends_unnoticed(m, shape);
+  return differ && !m->assumes_fairness && !may_reach_limit(m) && ends_unnoticed(m, shape);
 }
 
 /* ---- partial order reduction ---- */

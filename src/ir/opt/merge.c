@@ -281,6 +281,24 @@ static void find_local(const struct merge *m, struct graph *g) {
     }
 }
 
+/* Under stated fairness, it matters how long a process is at a selection with a marked option.
+ * So no step is merged that leaves one, or whose sequence may end at one. */
+static void spare_marked(const struct merge *m, struct graph *g) {
+  const struct ir_process *p = g->process;
+  bool *is_marked = ARENA_ARRAY(m->scratch, p->n_locations, bool);
+  bool *approaches = ARENA_ARRAY(m->scratch, p->n_locations, bool);
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    for (const struct ir_marked *by = p->edge[k].marked; by != NULL; by = by->outer) {
+      g->local[p->edge[k].from] = false;
+      is_marked[p->edge[k].from] |= by->mark->kind != IR_UNFAIR;
+    }
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    approaches[p->edge[k].from] |= is_marked[p->edge[k].to];
+  atomic_mark_backward(m->scratch, p, approaches);
+  for (uint32_t l = 0; l < p->n_locations; l++)
+    g->local[l] &= !approaches[l];
+}
+
 /* Removes from the local locations those that the model's merging rule excludes. Only
  * TS_MERGE_LEGACY, the rule of old trails and checkpoints, merges sequences that may loop.
  * TS_MERGE_FAIR excludes steps that may enable another process: a pending local step holds off
@@ -292,6 +310,8 @@ static bool apply_rule(const struct merge *m, struct graph *g) {
   const bool *loops = atomic_may_loop(m->model, g->process);
   const bool *approaches = atomic_may_end_at_rendezvous(m->model, g->process);
   bool unfair = false;
+  if (m->model->assumes_fairness)
+    spare_marked(m, g);
   for (uint32_t l = 0; l < g->process->n_locations; l++) {
     const bool enables = m->has_timeout || approaches[l];
     if (m->model->uses_priority &&

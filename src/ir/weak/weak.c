@@ -259,6 +259,11 @@ bool ir_add_weak_memory(struct ir_model *m, const struct weak_options *o, struct
     diag_hint(diag, "let a process do that in its first step, and the others wait for it");
     return false;
   }
+  if (m->first_fairness.source != NULL) {
+    diag_error(diag, m->first_fairness, "marks of fairness do not apply under weak memory");
+    diag_hint(diag, "remove them, and use --fairness");
+    return false;
+  }
   struct weak w = {.model = m,
                    .arena = m->arena,
                    .diag = diag,

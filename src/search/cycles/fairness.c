@@ -5,15 +5,14 @@
  * never enabled. Goals belong to process slots: if the instance in a slot changes on a cycle,
  * each instance that is not exempt ends there, and so moves.
  *
- * Weak fairness: no process stays enabled forever without moving. A cycle through the whole
- * component is the best candidate, so it suffices that each process moves in some event of the
+ * Weak fairness: no condition stays enabled forever without being taken. A cycle through the
+ * whole component is the best candidate, so it suffices that each is taken by some event of the
  * component or is disabled in some state. Enlarging a component never makes it unfair.
  *
- * Strong fairness and pairs: a state makes some goals *due*, namely the processes that it
- * enables and the pairs that it triggers. Marks, and processes under weak fairness, are always
- * due. If a goal is not met within the component, no state that makes it due is on a fair
- * cycle. Those states are removed, and the rest is decomposed into components again (Emerson
- * and Lei 1987).
+ * Strong fairness and pairs: a state makes some goals *due*, namely the strong conditions that
+ * it enables and the pairs that it triggers. Marks and weak conditions are always due. If a goal
+ * is not met within the component, no state that makes it due is on a fair cycle. Those states
+ * are removed, and the rest is decomposed into components again (Emerson and Lei 1987).
  */
 #include "search/cycles/fairness.h"
 
@@ -25,18 +24,26 @@
 
 #include <string.h>
 
+/* An event that takes several conditions beyond the first word has an arc for each. */
 struct arc {
-  uint64_t to, goals; /* marks, and the processes that move */
+  uint32_t to;
+  uint32_t goal;  /* beyond the first word, or 0 */
+  uint64_t goals; /* the first word: marks, and the conditions that it takes */
 };
+
+enum { CONDITION_WORDS = 1 + BITS_WORDS(TS_MAX_FAIR_CONDITIONS) };
 
 struct fair {
   struct worker *worker;
-  enum search_fairness kind;
-  uint32_t n_marks, n_processes;
-  uint32_t words; /* the length of a set of goals */
-  uint8_t *bit;   /* [component of the state vector]: its goal bit, or NO_BIT */
+  const struct ts_fairness *stated; /* NULL if the conditions are processes */
+  uint32_t n_marks, n_conditions;
+  uint32_t pair_word, words;      /* the word of the first pair; the length of a set of goals */
+  uint64_t weak[CONDITION_WORDS]; /* the goals of the weak conditions */
+  bool has_strong;
+  uint8_t *bit; /* [component of the state vector]: its goal bit, or NO_BIT */
   struct movers *movers;
-  uint64_t cached, cached_enabled; /* a state of the region, and the processes enabled in it */
+  uint64_t taken[CONDITION_WORDS], enabled[CONDITION_WORDS]; /* by the last event or state */
+  uint64_t cached, cached_enabled; /* a state of the region, and the conditions enabled in it */
   /* The region as a graph, for strong fairness and pairs: */
   uint64_t n;
   struct arc *arc;
@@ -58,59 +65,86 @@ uint32_t fair_processes(const struct ts_shape *shape) {
   return n;
 }
 
+uint32_t fair_conditions(const struct search *s) {
+  const struct ts_fairness *stated = ts_assumed_fairness(s->shape);
+  return stated != NULL                            ? stated->n_conditions
+         : s->options->fairness != SEARCH_UNFAIR ? fair_processes(s->shape)
+                                                   : 0;
+}
+
+bool fair_is_simple(const struct fair *f) {
+  return f->words == 1 && !f->has_strong;
+}
+
 uint64_t fair_goals(const struct fair *f) {
-  return bits_lowest(f->n_marks + f->n_processes);
+  return bits_lowest(MIN_OF(f->n_marks + f->n_conditions, FAIR_GOALS));
+}
+
+uint64_t fair_weak_goals(const struct fair *f) {
+  return f->weak[0];
 }
 
 static uint64_t all_marks(const struct fair *f) {
   return bits_lowest(f->n_marks);
 }
 
-static uint64_t all_processes(const struct fair *f) {
+static uint64_t all_conditions(const struct fair *f) {
   return fair_goals(f) & ~all_marks(f);
 }
 
-struct process_set {
-  const uint8_t *bit;
-  uint64_t goals;
-};
-
 static void add_process(void *context, const struct ts_mover *mover) {
-  struct process_set *set = context;
-  if (!mover->is_exempt && set->bit[mover->component] != NO_BIT)
-    set->goals |= UINT64_C(1) << set->bit[mover->component];
+  struct fair *f = context;
+  if (!mover->is_exempt && f->bit[mover->component] != NO_BIT)
+    f->enabled[0] = f->taken[0] |= UINT64_C(1) << f->bit[mover->component];
 }
 
-uint64_t fair_movers(struct fair *f, const uint8_t *row, uint32_t length,
-                     struct ts_event event) {
-  struct process_set set = {f->bit, 0};
-  if (f->kind != SEARCH_UNFAIR)
-    movers_of_event(f->movers, row, length, event, add_process, &set);
-  return set.goals;
+static void add_stated(void *context, const struct ts_mover *mover) {
+  struct fair *f = context;
+  for (uint32_t i = 0; i < mover->n_taken; i++)
+    bits_set(f->taken, f->n_marks + mover->condition[i]);
+  for (uint32_t i = 0; i < mover->n_enabled; i++)
+    bits_set(f->enabled, f->n_marks + mover->condition[i]);
+}
+
+/* Empties `taken` and `enabled`, and returns the visitor that fills them. */
+static movers_visit *begin_visit(struct fair *f) {
+  for (uint32_t i = 0; i < f->pair_word; i++)
+    f->taken[i] = f->enabled[i] = 0;
+  return f->stated != NULL ? add_stated : add_process;
+}
+
+/* It leaves all words in the members `taken` and `enabled`. */
+struct fair_event fair_event(struct fair *f, const uint8_t *row, uint32_t length,
+                             struct ts_event event) {
+  movers_visit *visit = begin_visit(f);
+  if (f->n_conditions > 0)
+    movers_of_event(f->movers, row, length, event, visit, f);
+  return (struct fair_event){f->taken[0], f->enabled[0]};
 }
 
 uint64_t fair_disabled(struct fair *f, uint64_t i, const uint8_t *row, uint32_t length) {
   if (f->cached != i) {
-    struct process_set set = {f->bit, 0};
-    if (!movers_of_state(f->movers, row, length, add_process, &set))
-      set.goals = all_processes(f); /* the search has stopped, and must accept no cycle */
+    const bool is_complete = movers_of_state(f->movers, row, length, begin_visit(f), f);
     f->cached = i;
-    f->cached_enabled = set.goals;
+    /* Otherwise the search has stopped, and must accept no cycle. */
+    f->cached_enabled = is_complete ? f->enabled[0] : all_conditions(f);
   }
-  return all_processes(f) & ~f->cached_enabled;
+  return all_conditions(f) & ~f->cached_enabled;
 }
 
-/* The goals that an event meets: its marks, the processes that move and, with weak fairness,
- * those that are disabled; and the pairs that its state responds to. */
+/* The goals that an event meets: its marks, the conditions that it takes, the weak ones that
+ * are disabled, and the pairs that its state responds to. */
 static uint64_t goals_of(void *context, uint32_t word, uint64_t i, const uint8_t *row,
                          uint32_t length, const struct ts_edge *edge) {
   struct fair *f = context;
   const struct ts *ts = f->worker->search->ts;
-  if (word > 0)
+  if (word >= f->pair_word)
     return f->met[i * f->words + word];
-  return ts_code(ts)->marks(ts, row, length, edge->event) |
-         fair_movers(f, row, length, edge->event) |
-         (f->kind == SEARCH_WEAK ? fair_disabled(f, i, row, length) : 0);
+  const uint64_t taken = fair_event(f, row, length, edge->event).taken;
+  if (word > 0)
+    return f->met[i * f->words + word] | f->taken[word];
+  return ts_code(ts)->marks(ts, row, length, edge->event) | taken |
+         (f->weak[0] != 0 ? f->weak[0] & fair_disabled(f, i, row, length) : 0);
 }
 
 /* ---- weak ---- */
@@ -123,11 +157,11 @@ struct collection {
 static bool collect_event(void *context, uint64_t from, uint64_t to, const uint8_t *row,
                           uint32_t length, const struct ts_edge *edge) {
   struct collection *c = context;
-  const uint64_t movers = fair_movers(c->fair, row, length, edge->event);
+  const struct fair_event event = fair_event(c->fair, row, length, edge->event);
   (void)from;
-  c->enabled |= movers;
+  c->enabled |= event.enabled;
   if (to != REGION_NONE)
-    c->goals |= movers;
+    c->goals |= event.taken;
   return true;
 }
 
@@ -137,21 +171,14 @@ uint64_t fair_collect(struct fair *f, struct region *r, uint64_t from, uint64_t 
     struct collection c = {.fair = f};
     if (!region_expand(r, i, collect_event, &c))
       break;
-    goals |= c.goals | (all_processes(f) & ~c.enabled);
+    goals |= c.goals | (all_conditions(f) & ~c.enabled);
   }
   return goals;
 }
 
 /* ---- the region as a graph ---- */
 
-static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *row,
-                    uint32_t length, const struct ts_edge *edge) {
-  struct fair *f = context;
-  const struct ts *ts = f->worker->search->ts;
-  const uint64_t movers = fair_movers(f, row, length, edge->event);
-  f->due[from * f->words] |= movers;
-  if (to == REGION_NONE)
-    return true;
+static bool push_arc(struct fair *f, struct arc arc) {
   if (f->n_arcs == f->arcs_capacity) {
     struct arc *more = array_grow(f->worker->search->budget, BUDGET_OTHER, f->arc,
                                   &f->arcs_capacity, sizeof *more);
@@ -159,9 +186,28 @@ static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *ro
       return false;
     f->arc = more;
   }
-  f->arc[f->n_arcs++] =
-      (struct arc){to, movers | ts_code(ts)->marks(ts, row, length, edge->event)};
+  f->arc[f->n_arcs++] = arc;
   return true;
+}
+
+/* It collects the conditions that the state enables in its `due`. */
+static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *row,
+                    uint32_t length, const struct ts_edge *edge) {
+  struct fair *f = context;
+  const struct ts *ts = f->worker->search->ts;
+  const uint64_t taken = fair_event(f, row, length, edge->event).taken;
+  bits_unite(f->pair_word, f->due + from * f->words, f->enabled);
+  if (to == REGION_NONE)
+    return true;
+  assert(to <= UINT32_MAX);
+  struct arc arc = {(uint32_t)to, 0, taken | ts_code(ts)->marks(ts, row, length, edge->event)};
+  for (uint32_t word = 1; word < f->pair_word; word++)
+    for (uint64_t rest = f->taken[word]; rest != 0; rest &= rest - 1) {
+      if (arc.goal != 0 && !push_arc(f, arc))
+        return false;
+      arc.goal = 64 * word + (uint32_t)__builtin_ctzll(rest);
+    }
+  return push_arc(f, arc);
 }
 
 static size_t goals_bytes(const struct fair *f, uint64_t n) {
@@ -178,15 +224,15 @@ static bool read_states(struct fair *f, struct region *r) {
     return false;
   memset(f->due, 0, goals_bytes(f, f->n));
   memset(f->met, 0, goals_bytes(f, f->n));
-  for (uint64_t i = 0; i < f->n && f->words > 1 && !r->stopped; i++) {
+  for (uint64_t i = 0; i < f->n && f->words > f->pair_word && !r->stopped; i++) {
     const uint32_t length = region_load(r, i);
-    premises_read(f->worker->search->ts, r->row, length, &f->due[i * f->words + 1],
-                  &f->met[i * f->words + 1]);
+    premises_read(f->worker->search->ts, r->row, length, &f->due[i * f->words + f->pair_word],
+                  &f->met[i * f->words + f->pair_word]);
   }
   return !r->stopped;
 }
 
-/* Builds the region's arcs, and fills in the marks and processes of each state. False if the
+/* Builds the region's arcs, and fills in the marks and conditions of each state. False if the
  * region is stopped or memory ran out. */
 static bool make_graph(struct fair *f, struct region *r) {
   struct budget *budget = f->worker->search->budget;
@@ -200,9 +246,12 @@ static bool make_graph(struct fair *f, struct region *r) {
     f->first[i] = f->n_arcs;
     if (!region_expand(r, i, add_arc, f))
       return false;
-    const uint64_t enabled = f->due[i * f->words];
-    f->due[i * f->words] = f->kind == SEARCH_WEAK ? fair_goals(f) : all_marks(f) | enabled;
-    f->met[i * f->words] = f->kind == SEARCH_WEAK ? all_processes(f) & ~enabled : 0;
+    uint64_t *due = f->due + i * f->words, *met = f->met + i * f->words;
+    for (uint32_t word = 0; word < f->pair_word; word++) {
+      met[word] = f->weak[word] & ~due[word];
+      due[word] |= f->weak[word];
+    }
+    due[0] |= all_marks(f);
   }
   f->first[f->n] = f->n_arcs;
   return true;
@@ -260,8 +309,11 @@ static void summarise(const struct fair *f, const struct scc_cut *p, struct summ
     bits_unite(f->words, of.due + at, f->due + i * f->words);
     bits_unite(f->words, of.met + at, f->met + i * f->words);
     for (uint64_t a = f->first[i]; a < f->first[i + 1]; a++)
-      if (p->part[f->arc[a].to] == p->part[i])
+      if (p->part[f->arc[a].to] == p->part[i]) {
         of.met[at] |= f->arc[a].goals;
+        if (f->arc[a].goal != 0)
+          bits_set(of.met + at, f->arc[a].goal);
+      }
   }
 }
 
@@ -343,18 +395,17 @@ static bool has_fair_cycle(struct fair *f, struct region *r, struct fair_cycle *
   }
   for (uint64_t i = 0; i < f->n; i++)
     n_kept += is_met(f, f->due + i * f->words, met) ? 1 : 0;
-  if (n_kept == 0 || (n_kept == f->n && f->kind != SEARCH_STRONG))
+  if (n_kept == 0 || (n_kept == f->n && !f->has_strong && f->pair_word == 1))
     return n_kept > 0;
   f->failed = !make_graph(f, r);
   return !f->failed && decompose(f, cycle);
 }
 
-/* Under weak fairness alone there always is one. */
 bool fair_find_cycle(struct fair *f, struct region *r, struct fair_cycle *cycle) {
   *cycle = (struct fair_cycle){.goals = {fair_goals(f)}, .words = f->words};
   f->cached = REGION_NONE;
   f->failed = false;
-  const bool found = (f->kind == SEARCH_WEAK && f->words == 1) || has_fair_cycle(f, r, cycle);
+  const bool found = fair_is_simple(f) || has_fair_cycle(f, r, cycle);
   r->stopped |= f->failed;
   if (!found)
     return false;
@@ -374,18 +425,25 @@ void fair_close(struct fair *f) {
   budget_free(budget, BUDGET_OTHER, f, sizeof *f);
 }
 
-struct fair *fair_open(struct worker *w, enum search_fairness kind, int32_t (*tick)(void *)) {
+static void add_condition(struct fair *f, bool is_strong) {
+  f->has_strong |= is_strong;
+  if (!is_strong)
+    bits_set(f->weak, f->n_marks + f->n_conditions);
+  f->n_conditions++;
+}
+
+struct fair *fair_open(struct worker *w, int32_t (*tick)(void *)) {
   struct budget *budget = w->search->budget;
   const struct ts_shape *shape = w->search->shape;
+  const enum search_fairness kind = w->search->options->fairness;
   struct fair *f = budget_alloc(budget, BUDGET_OTHER, sizeof *f);
   if (f == NULL)
     return NULL;
-  assert(shape->n_marks > 0);
   *f = (struct fair){.worker = w,
-                     .kind = kind,
+                     .stated = ts_assumed_fairness(shape),
                      .n_marks = shape->n_marks,
-                     .words = 1 + BITS_WORDS(search_n_pairs(w->search)),
                      .cached = REGION_NONE};
+  assert(shape->n_marks > 0 && (f->stated == NULL || kind == SEARCH_UNFAIR));
   f->bit = budget_alloc(budget, BUDGET_OTHER, shape->n_components + (size_t)1);
   f->movers = movers_open(w->search->ts, budget);
   if (f->bit == NULL || f->movers == NULL) {
@@ -394,9 +452,15 @@ struct fair *fair_open(struct worker *w, enum search_fairness kind, int32_t (*ti
   }
   movers_allow_stop(f->movers, tick, w);
   for (uint32_t c = 0; c < shape->n_components; c++) {
-    const bool has_goal = kind != SEARCH_UNFAIR && movers_is_fair(shape, c) &&
-                          f->n_marks + f->n_processes < FAIR_GOALS;
-    f->bit[c] = has_goal ? (uint8_t)(f->n_marks + f->n_processes++) : NO_BIT;
+    const uint32_t goal = f->n_marks + f->n_conditions;
+    const bool has_goal = kind != SEARCH_UNFAIR && movers_is_fair(shape, c) && goal < FAIR_GOALS;
+    f->bit[c] = has_goal ? (uint8_t)goal : NO_BIT;
+    if (has_goal)
+      add_condition(f, kind == SEARCH_STRONG);
   }
+  for (uint32_t i = 0; f->stated != NULL && i < f->stated->n_conditions; i++)
+    add_condition(f, f->stated->condition[i].is_strong);
+  f->pair_word = BITS_WORDS(f->n_marks + f->n_conditions);
+  f->words = f->pair_word + BITS_WORDS(search_n_pairs(w->search));
   return f;
 }

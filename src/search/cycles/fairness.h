@@ -1,12 +1,13 @@
 /* fairness.h - decides whether a strongly connected component has a fair cycle.
  *
- * The goals of a cycle form a bit set: the acceptance marks and, above them, one bit per
- * process. A process's goal is met by an event in which it moves, or by a state in which it is
- * disabled. A strongly connected set of states has a weakly fair accepting cycle exactly if it
- * meets all goals.
+ * The goals of a cycle form a bit set: the acceptance marks and, above them, one bit for each
+ * *condition*. That is a process under --fairness, or a condition that the model states
+ * (ts/fairness.h). Its goal is met by an event that takes it or, if it is weak, by a state in
+ * which it is disabled. A strongly connected set of states has a weakly fair accepting cycle
+ * exactly if it meets all goals.
  *
- * The claim's pairs (ts/claim.h) are goals too, in further words of the set. Like strong
- * fairness, they are only considered by fair_find_cycle().
+ * The claim's pairs (ts/claim.h) are goals too, in further words of the set. Only
+ * fair_find_cycle() considers strong fairness, and the words after the first.
  */
 #ifndef CAIRN_SEARCH_CYCLES_FAIRNESS_H
 #define CAIRN_SEARCH_CYCLES_FAIRNESS_H
@@ -16,27 +17,37 @@
 
 struct fair;
 
-/* The limit on marks and processes together. */
+/* The goals of the first word, and the limit on marks and processes together. */
 #define FAIR_GOALS 64u
 /* The most words of a set of goals. */
-#define FAIR_WORDS (1 + BITS_WORDS(CLAIM_PREMISES))
+#define FAIR_WORDS (1 + BITS_WORDS(TS_MAX_FAIR_CONDITIONS) + BITS_WORDS(CLAIM_PREMISES))
 
-/* The number of processes to which fairness applies. */
+/* The number of processes to which --fairness applies. */
 uint32_t fair_processes(const struct ts_shape *);
+/* The number of a search's conditions. */
+uint32_t fair_conditions(const struct search *);
 
-/* NULL if memory ran out. Processes beyond FAIR_GOALS get no goal and are not treated
- * fairly; under SEARCH_UNFAIR, none does. */
-struct fair *fair_open(struct worker *, enum search_fairness, int32_t (*tick)(void *worker));
+/* NULL if memory ran out. Processes beyond FAIR_GOALS get no goal, and are not treated fairly. */
+struct fair *fair_open(struct worker *, int32_t (*tick)(void *worker));
 void fair_close(struct fair *);
+/* True if all goals are in the first word, and no condition is strong. */
+bool fair_is_simple(const struct fair *);
 
-/* The goals of all marks and processes. */
+/* The next functions deal with the first word. These are the goals of all marks and conditions,
+ * and those of the weak conditions. */
 uint64_t fair_goals(const struct fair *);
-/* The goals of the processes that move in an event. */
-uint64_t fair_movers(struct fair *, const uint8_t *row, uint32_t length, struct ts_event);
-/* Those of the processes that are disabled in a state, which is cached under the number i. */
+uint64_t fair_weak_goals(const struct fair *);
+
+/* The conditions that an event takes, and those that it makes its state enable. */
+struct fair_event {
+  uint64_t taken, enabled;
+};
+struct fair_event fair_event(struct fair *, const uint8_t *row, uint32_t length, struct ts_event);
+/* The conditions that are disabled in a state, which is cached under the number i. */
 uint64_t fair_disabled(struct fair *, uint64_t i, const uint8_t *row, uint32_t length);
-/* Returns `goals` plus the process goals met by the region's states [from, to) and by their
- * events within the region. Returns early when it has all goals or the region is stopped. */
+/* Returns `goals` plus the conditions that are disabled in one of the region's states
+ * [from, to), or taken by their events within the region. Returns early when it has all goals
+ * or the region is stopped. */
 uint64_t fair_collect(struct fair *, struct region *, uint64_t from, uint64_t to,
                       uint64_t goals);
 

@@ -96,12 +96,12 @@ static struct choice choose(struct probe *p, uint64_t *enabled) {
     for (uint32_t i = 0; i < batch.n; i++) {
       const struct ts_edge *edge = &batch.edge[i];
       const struct state to = {rows_at(rows, i), edge->length};
-      const uint64_t movers = fair_movers(p->fair, p->now.row, p->now.length, edge->event);
-      const struct choice c = {edge->event, movers, rank_of(p, edge->event),
-                               distance_of(p, movers)};
+      const struct fair_event e = fair_event(p->fair, p->now.row, p->now.length, edge->event);
+      const struct choice c = {edge->event, e.taken, rank_of(p, edge->event),
+                               distance_of(p, e.taken)};
       const bool wins =
           c.distance != best.distance ? c.distance < best.distance : c.rank < best.rank;
-      *enabled |= movers;
+      *enabled |= e.enabled;
       if (wins && edge->kind == TS_FINE && has_successor(p, to)) {
         best = c;
         ts_copy(p->ts->shape, p->next.row, to.row, to.length);
@@ -136,12 +136,10 @@ static bool step(struct probe *p, struct region_path *path) {
   return true;
 }
 
-/* True if the segment has all marks and meets the pairs, and each process moved or is excused:
- * under weak fairness by being disabled somewhere, under strong fairness by never being
- * enabled. */
+/* True if the segment has all marks and meets the pairs, and each condition was taken or is
+ * excused: a weak one by being disabled somewhere, a strong one by never being enabled. */
 static bool is_fair(const struct probe *p) {
-  const bool weak = p->region->worker->search->options->fairness == SEARCH_WEAK;
-  const uint64_t excused = weak ? p->segment.disabled : ~p->segment.enabled;
+  const uint64_t excused = (fair_weak_goals(p->fair) & p->segment.disabled) | ~p->segment.enabled;
   const uint64_t marks = bits_lowest(p->ts->shape->n_marks);
   return (fair_goals(p->fair) & ~p->segment.goals & (marks | ~excused)) == 0 &&
          premises_are_met(&p->segment.pairs);

@@ -13,9 +13,9 @@
  * marks cost no more than one, no state is visited twice, and a cycle is found as soon as all
  * its events have been fired.
  *
- * With fairness, a root also accumulates the processes that move or are disabled in its
+ * With fairness, a root also accumulates the conditions that are taken or disabled in its
  * component (fairness.h). That costs a second expansion, so it starts only when the component
- * has all marks: its states are surveyed then, and from there on each event adds its movers. A
+ * has all marks: its states are surveyed then, and from there on each event adds those that it takes. A
  * component with all goals has a weakly fair cycle. Whether it has a strongly fair one, or one
  * that meets the claim's pairs, is decided when it is complete, and whenever the number of
  * states has doubled. At each doubling, the components with all marks are also probed
@@ -52,7 +52,7 @@ enum root_stage { ROOT_TRIVIAL, ROOT_CYCLIC, ROOT_SURVEYED };
 struct root {
   uint64_t number; /* the state's number */
   uint64_t goals;  /* inside the component: its marks, and all goals once it is surveyed */
-  uint64_t enter;  /* goals of the entering event; movers only if its source is surveyed */
+  uint64_t enter;  /* goals of the entering event; conditions only if its source is surveyed */
   uint8_t stage;   /* enum root_stage */
 };
 
@@ -105,7 +105,7 @@ static uint64_t goals_of(const struct scc *d, const struct open *top, struct ts_
   const uint64_t marks = ts_code(d->ts)->marks(d->ts, top->row, top->length, event);
   if (d->root[d->n_roots - 1].stage != ROOT_SURVEYED)
     return marks;
-  return marks | fair_movers(d->fair, top->row, top->length, event);
+  return marks | fair_event(d->fair, top->row, top->length, event).taken;
 }
 
 static bool has_cycle_with(const struct root *root, uint64_t goals) {
@@ -218,8 +218,7 @@ static bool check_component(struct scc *d, const struct root *root) {
 
 /* True if a component with all goals may still lack a fair cycle. */
 static bool is_strong(const struct scc *d) {
-  const struct search *s = d->worker->search;
-  return s->options->fairness == SEARCH_STRONG || search_n_pairs(s) > 0;
+  return !fair_is_simple(d->fair);
 }
 
 static bool is_over(const struct scc *d) {
@@ -261,8 +260,10 @@ static void check_early(struct scc *d) {
   for (uint64_t i = 0; is_strong(d) && i < d->n_roots && !is_over(d); i++)
     if (has_cycle_with(&d->root[i], d->goals))
       (void)check_component(d, &d->root[i]);
-  const struct search_options *options = d->worker->search->options;
-  if (options->fairness != SEARCH_UNFAIR && options->limit.depth == 0 &&
+  const struct search *s = d->worker->search;
+  const struct ts_fairness *stated = ts_assumed_fairness(s->shape);
+  const bool fits = stated == NULL || s->shape->n_marks + stated->n_conditions <= FAIR_GOALS;
+  if (search_assumes_fairness(s) && fits && s->options->limit.depth == 0 &&
       d->ts->stateful == NULL && d->ts->memory == NULL)
     probe(d);
 }
@@ -372,7 +373,7 @@ static bool open_scc(struct worker *w) {
     return false;
   if (!search_needs_fair_cycle(s))
     return true;
-  d->fair = fair_open(w, s->options->fairness, worker_tick);
+  d->fair = fair_open(w, worker_tick);
   if (d->fair == NULL)
     return false;
   d->goals = fair_goals(d->fair);

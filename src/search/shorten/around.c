@@ -85,8 +85,8 @@ static bool add_goals(struct around *a, uint32_t length, struct ts_event event,
                              bits_lowest(s->shape->n_marks) | a->pairs.due};
   if (a->fair != NULL) {
     const uint64_t disabled = fair_disabled(a->fair, a->fired, a->row, length);
-    g->met |= fair_movers(a->fair, a->row, length, event) |
-              (s->options->fairness == SEARCH_WEAK ? disabled : 0);
+    g->met |= fair_event(a->fair, a->row, length, event).taken |
+              (fair_weak_goals(a->fair) & disabled);
     g->due |= fair_goals(a->fair) & ~disabled;
   }
   return true;

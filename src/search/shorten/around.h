@@ -28,8 +28,8 @@ struct around {
   /* The caller may set these after around_open(). */
   const uint64_t *skip; /* the actions to leave out */
   bool has_goals;
-  struct fair *fair;   /* NULL if no process is a goal */
-  uint32_t first_pair; /* the goal of the claim's first pair, after the marks and processes */
+  struct fair *fair;   /* NULL without fairness */
+  uint32_t first_pair; /* the goal of the claim's first pair, after the marks and conditions */
   /* The graph. */
   struct around_goals pairs;  /* the pairs of the state that is being expanded */
   struct around_goals *goals; /* [arc] */

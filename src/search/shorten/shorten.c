@@ -182,15 +182,15 @@ static bool explore_and_improve(struct shorten *d, enum roots roots, const uint6
   struct around *a = &d->around;
   bool is_done = false;
   const struct ts_shape *shape = d->search->shape;
-  const enum search_fairness fairness = d->search->options->fairness;
+  const bool is_fair = search_assumes_fairness(d->search);
   const bool is_open =
       open_around(d, roots == INITIAL_STATE ? lasso_cost(d) : d->cost_left / ROUND_PART);
   a->skip = skip;
-  a->first_pair = shape->n_marks + (fairness == SEARCH_UNFAIR ? 0 : fair_processes(shape));
+  a->first_pair = shape->n_marks + fair_conditions(d->search);
   const bool fits = a->first_pair + search_n_pairs(d->search) <= FAIR_GOALS;
-  if (fairness != SEARCH_UNFAIR && fits)
-    a->fair = fair_open(a->worker, fairness, worker_tick_overdue);
-  a->has_goals = !d->plain && fits && (fairness == SEARCH_UNFAIR || a->fair != NULL);
+  if (is_fair && fits)
+    a->fair = fair_open(a->worker, worker_tick_overdue);
+  a->has_goals = !d->plain && fits && (!is_fair || a->fair != NULL);
   if (is_open && add_roots(d, roots) && a->n > 0)
     for (uint64_t most = FIRST_SEARCH; !a->stopped && !is_done; most *= GROWTH) {
       around_explore(a, most, d->trail->n_events);

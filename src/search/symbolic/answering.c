@@ -64,6 +64,23 @@ struct late {
   const struct product_progress *product; /* for a claim; else NULL */
 };
 
+/* The pairs that are errors, or else some that have a fair accepting cycle, or NULL. */
+static dd *find_violation(struct pair_sets *p) {
+  return !pairs_are_empty(p, p->failing) ? p->failing
+         : p->claim->has_cycles          ? cycles_find(p)
+                                         : NULL;
+}
+
+/* True if a run that stops violates the claim. */
+static bool check_stops(struct late *l, struct pair_sets *p) {
+  dd *stopping = pairs_copy(p, NULL);
+  struct pair_sets stopped = pairs_stop(p, stopping);
+  dd *goal = find_violation(&stopped);
+  if (goal != NULL && !l->question->omits_path)
+    l->answer.path = lasso_make_stopped(p, stopping, &stopped, goal, goal != stopped.failing);
+  return goal != NULL;
+}
+
 static void check_claim(struct late *l) {
   struct pair_sets p = {.graph = &l->space->graph,
                         .claim = l->question->claim,
@@ -71,12 +88,14 @@ static void check_claim(struct late *l) {
   p.progress = products_take(&l->space->products, p.graph, p.claim, p.fairness);
   l->product = p.progress;
   pairs_explore(&p);
-  const bool has_error = !pairs_are_empty(&p, p.failing);
-  dd *goal = has_error ? p.failing : p.claim->has_cycles ? cycles_find(&p) : NULL;
-  l->answer = (struct symbolic_answer){
-      .verdict = goal == NULL ? SYMBOLIC_HOLDS : SYMBOLIC_FAILS, .is_of_product = true};
-  if (goal != NULL && !l->question->omits_path)
-    l->answer.path = lasso_make(&p, goal, !has_error);
+  l->answer = (struct symbolic_answer){.verdict = SYMBOLIC_FAILS, .is_of_product = true};
+  if (p.claim->assumes_fairness && pairs_are_empty(&p, p.failing) && check_stops(l, &p))
+    return;
+  dd *goal = find_violation(&p);
+  if (goal == NULL)
+    l->answer.verdict = SYMBOLIC_HOLDS;
+  else if (!l->question->omits_path)
+    l->answer.path = lasso_make(&p, goal, goal != p.failing);
 }
 
 static void check_conditions(struct late *l) {

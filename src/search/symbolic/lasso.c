@@ -32,9 +32,9 @@ struct walk {
   int32_t *state, *next; /* the current pair, with `at`; scratch */
   uint32_t at;
   struct row current, successor; /* the states whose images those are */
-  /* What the cycle has met so far. The arrays are by component. */
+  /* What the cycle has met so far. The arrays are by condition. */
   uint64_t marks;
-  bool *has_moved, *was_enabled, *was_disabled;
+  bool *was_taken, *was_enabled, *was_disabled;
   struct premise_tally premises;
   /* The step that is being sought. */
   const dd *target;
@@ -72,11 +72,11 @@ static void try_event(struct walk *w, struct ts_event event, bool moves) {
     if (!set_contains(p->graph->d, w->target[e->to], w->next) || !may_take(w, i))
       continue;
     const bool *movers =
-        moves && p->n_movers > 0 ? oracle_movers(p->graph->oracle, event) : NULL;
-    if (w->demand.mover != TS_NONE && (movers == NULL || !movers[w->demand.mover]))
+        moves && p->n_conditions > 0 ? oracle_movers(p->graph->oracle, event) : NULL;
+    if (w->demand.condition != TS_NONE && (movers == NULL || !movers[w->demand.condition]))
       return;
-    for (uint32_t k = 0; movers != NULL && k < p->n_movers; k++)
-      w->has_moved[k] |= movers[k];
+    for (uint32_t k = 0; movers != NULL && k < p->n_conditions; k++)
+      w->was_taken[k] |= movers[k];
     event.choice = event.choice * product_max_edges(claim) + i - first;
     *ARENA_PUSH(p->graph->arena, &w->event) = event;
     w->taken = e;
@@ -121,7 +121,7 @@ static void note_state(struct walk *w) {
     if (set_contains(p->graph->d, pairs_premise(p, i, CLAIM_RESPONSE), w->state))
       bits_set(w->premises.met, i);
   }
-  for (uint32_t i = 0; i < p->n_movers; i++)
+  for (uint32_t i = 0; i < p->n_conditions; i++)
     (set_contains(p->graph->d, p->enabled[i], w->state) ? w->was_enabled : w->was_disabled)[i] =
         true;
 }
@@ -135,7 +135,7 @@ static void step_into(struct walk *w, const dd *target, struct demand demand) {
   w->has_events = false;
   memcpy(w->next, w->state, bytes);
   oracle_load_row(g->oracle, w->current.at, w->current.length);
-  if (oracle_examine(g->oracle, ORACLE_BOUNDED, visit_event, w).is_partial)
+  if (!w->pairs->is_stopped && oracle_examine(g->oracle, ORACLE_BOUNDED, visit_event, w).is_partial)
     seek_event(w);
   if (!w->has_events)
     try_event(w, (struct ts_event){g->oracle->ts->shape->n_actions, 0}, false);
@@ -201,15 +201,15 @@ static bool try_walk(struct walk *w, const dd *goal, dd *within) {
 
 /* ---- cycles ---- */
 
-static bool is_owed(const struct walk *w, uint32_t mover) {
-  return !w->has_moved[mover] && w->was_enabled[mover] &&
-         (w->pairs->fairness == SEARCH_STRONG || !w->was_disabled[mover]);
+static bool is_owed(const struct walk *w, uint32_t condition) {
+  return !w->was_taken[condition] && w->was_enabled[condition] &&
+         (pairs_is_strong(w->pairs, condition) || !w->was_disabled[condition]);
 }
 
 /* A step that the cycle lacks; ANY_STEP if there is none. */
 static struct demand next_demand(const struct walk *w) {
   const uint64_t marks = bits_lowest(w->pairs->claim->n_marks) & ~w->marks;
-  for (uint32_t i = 0; i < w->pairs->n_movers && marks == 0; i++)
+  for (uint32_t i = 0; i < w->pairs->n_conditions && marks == 0; i++)
     if (is_owed(w, i))
       return (struct demand){0, i, false};
   return (struct demand){marks & -marks, TS_NONE, false};
@@ -233,7 +233,7 @@ static bool try_cycle(struct walk *w, dd *within, dd *start, dd *goal) {
   const uint32_t first = w->event.n;
   memset(start, 0, p->n * sizeof *start);
   start[w->at] = graph_state(p->graph, w->state);
-  memset(w->has_moved, 0, 3 * (size_t)p->n_movers * sizeof *w->has_moved);
+  memset(w->was_taken, 0, 3 * (size_t)p->n_conditions * sizeof *w->was_taken);
   w->marks = 0;
   w->premises = (struct premise_tally){{0}, {0}};
   note_state(w);
@@ -241,16 +241,16 @@ static bool try_cycle(struct walk *w, dd *within, dd *start, dd *goal) {
     if (!try_responses(w, within, goal))
       return false;
     const struct demand demand = next_demand(w);
-    const bool is_met = w->event.n > first && demand.marks == 0 && demand.mover == TS_NONE;
+    const bool is_met = w->event.n > first && demand.marks == 0 && demand.condition == TS_NONE;
     if (is_met && is_in(w, start))
       return true;
     if (!is_met)
       pairs_step(p, BACKWARD, within, within, demand, goal);
-    if (demand.mover != TS_NONE && p->fairness == SEARCH_WEAK)
-      pairs_add_disabled(p, goal, within, demand.mover);
+    if (demand.condition != TS_NONE && !pairs_is_strong(p, demand.condition))
+      pairs_add_disabled(p, goal, within, demand.condition);
     if (!try_walk(w, is_met ? start : goal, within))
       return false;
-    if (!is_met && (demand.mover == TS_NONE || is_owed(w, demand.mover)))
+    if (!is_met && (demand.condition == TS_NONE || is_owed(w, demand.condition)))
       step_into(w, within, demand);
   }
 }
@@ -291,22 +291,46 @@ static dd starts_towards(struct pair_sets *p, const dd *goal) {
   return starts;
 }
 
-struct search_trail lasso_make(struct pair_sets *p, dd *goal, bool has_cycle) {
+/* Opens a walk that has come to the goal. Returns the number of its initial state. */
+static uint32_t begin_walk(struct walk *w, struct pair_sets *p, const dd *goal) {
   struct graph *g = p->graph;
-  struct walk w = {.pairs = p,
-                   .state = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),
-                   .next = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),
-                   .at = p->claim->initial,
-                   .current = new_row(g),
-                   .successor = new_row(g),
-                   .has_moved = ARENA_ARRAY(g->arena, 3 * (size_t)p->n_movers + 1, bool)};
-  w.was_enabled = w.has_moved + p->n_movers;
-  w.was_disabled = w.was_enabled + p->n_movers;
-  set_draw(g->d, starts_towards(p, goal), &g->random, w.state);
-  const uint32_t initial = oracle_find_initial(g->oracle, w.state);
-  ts_copy(g->oracle->ts->shape, w.current.at, g->oracle->row,
-          w.current.length = g->oracle->length);
-  walk_to(&w, goal, p->reached);
-  const uint32_t stem = has_cycle ? close_cycle(&w, goal) : w.event.n;
-  return (struct search_trail){initial, w.event.n, w.event.n - stem, w.event.at};
+  *w = (struct walk){.pairs = p,
+                     .state = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),
+                     .next = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),
+                     .at = p->claim->initial,
+                     .current = new_row(g),
+                     .successor = new_row(g),
+                     .was_taken = ARENA_ARRAY(g->arena, 3 * (size_t)p->n_conditions + 1, bool)};
+  w->was_enabled = w->was_taken + p->n_conditions;
+  w->was_disabled = w->was_enabled + p->n_conditions;
+  set_draw(g->d, starts_towards(p, goal), &g->random, w->state);
+  const uint32_t initial = oracle_find_initial(g->oracle, w->state);
+  ts_copy(g->oracle->ts->shape, w->current.at, g->oracle->row,
+          w->current.length = g->oracle->length);
+  walk_to(w, goal, p->reached);
+  return initial;
+}
+
+static struct search_trail end_walk(struct walk *w, uint32_t initial, dd *goal, bool has_cycle) {
+  const uint32_t stem = has_cycle ? close_cycle(w, goal) : w->event.n;
+  return (struct search_trail){initial, w->event.n, w->event.n - stem, w->event.at};
+}
+
+struct search_trail lasso_make(struct pair_sets *p, dd *goal, bool has_cycle) {
+  struct walk w;
+  const uint32_t initial = begin_walk(&w, p, goal);
+  return end_walk(&w, initial, goal, has_cycle);
+}
+
+struct search_trail lasso_make_stopped(struct pair_sets *p, const dd *stopping,
+                                       struct pair_sets *stopped, dd *goal, bool has_cycle) {
+  struct walk w;
+  dd *reaching = pairs_copy(p, goal), *last = pairs_copy(p, NULL);
+  pairs_reach_back(stopped, reaching, stopped->reached);
+  pairs_step(stopped, BACKWARD, reaching, stopping, ANY_STEP, last);
+  const uint32_t initial = begin_walk(&w, p, last);
+  w.pairs = stopped;
+  step_into(&w, reaching, ANY_STEP);
+  walk_to(&w, goal, reaching);
+  return end_walk(&w, initial, goal, has_cycle);
 }

@@ -9,5 +9,8 @@
  * and are changed, and a fair accepting cycle follows. The events are those of
  * ts/product/product.h, in the graph's arena. It collects garbage. */
 struct search_trail lasso_make(struct pair_sets *, dd *goal, bool has_cycle);
+/* Likewise for a goal among the stopped runs; the other arguments are as for pairs_stop(). */
+struct search_trail lasso_make_stopped(struct pair_sets *, const dd *stopping,
+                                       struct pair_sets *stopped, dd *goal, bool has_cycle);
 
 #endif

@@ -1,6 +1,8 @@
 /* oracle.c - see oracle.h. */
 #include "search/symbolic/oracle.h"
 
+#include "search/symbolic/labels.h"
+
 #include "base/clock.h"
 #include "ts/movers.h"
 
@@ -133,14 +135,17 @@ static void close_movers(void *oracle) {
   o->movers = NULL;
 }
 
-static void note_mover(void *moves, const struct ts_mover *mover) {
-  if (!mover->is_exempt)
-    ((bool *)moves)[mover->component] = true;
+static void note_label(void *oracle, uint32_t label) {
+  ((struct oracle *)oracle)->moves[label] = true;
+}
+
+static void note_mover(void *oracle, const struct ts_mover *mover) {
+  labels_of(((struct oracle *)oracle)->ts->shape, mover, note_label, oracle);
 }
 
 const bool *oracle_movers(struct oracle *o, struct ts_event event) {
   struct diagrams *d = o->learner->d;
-  const uint32_t n = o->ts->shape->n_components;
+  const uint32_t n = labels_count(o->ts->shape);
   if (o->moves == NULL) {
     arena_at_close(d->arena, close_movers, o);
     o->moves = ARENA_ARRAY(d->arena, n, bool);
@@ -152,8 +157,11 @@ const bool *oracle_movers(struct oracle *o, struct ts_event event) {
   memset(o->moves, 0, n * sizeof *o->moves);
   const struct ts_path *path = event.action & ORACLE_GUIDED ? &o->path.at[event.choice] : NULL;
   if (path == NULL)
-    movers_of_event(o->movers, o->row, o->length, event, note_mover, o->moves);
-  for (uint32_t i = 0; path != NULL && i < path->n; i++)
-    movers_of_action(o->movers, o->step.at[path->first + i], note_mover, o->moves);
+    movers_of_event(o->movers, o->row, o->length, event, note_mover, o);
+  for (uint32_t i = 0; path != NULL && i < path->n; i++) {
+    const uint32_t *action = &o->step.at[path->first + i];
+    if (i == 0 || !movers_omit(o->ts->shape, action[-1], *action))
+      movers_of_action(o->movers, *action, note_mover, o);
+  }
   return o->moves;
 }

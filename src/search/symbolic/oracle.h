@@ -19,7 +19,7 @@ struct oracle {
   struct ts_batch batch; /* some of its events */
   int32_t *cells;
   struct movers *movers;
-  bool *moves;         /* by component */
+  bool *moves;         /* by label */
   uint32_t max_listed; /* events of a state, unless a fault is sought */
   struct {
     struct ts_path *at;
@@ -60,8 +60,7 @@ bool oracle_read(struct oracle *, const uint8_t *row, int32_t *state);
 struct oracle_findings oracle_examine(struct oracle *, enum oracle_extent, oracle_visit *,
                                       void *context);
 void oracle_note_fault(const struct oracle *, const struct ts_edge *, struct oracle_findings *);
-/* By component: it moves in this event of the current state, and is not exempt from fairness.
- */
+/* By label (labels.h): this event of the current state has it. */
 const bool *oracle_movers(struct oracle *, struct ts_event);
 /* What one state or event costs, in cells. */
 static inline uint64_t oracle_cost(const struct oracle *o) {

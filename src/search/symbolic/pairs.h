@@ -21,15 +21,16 @@ struct pair_sets {
   dd *enabling;         /* by edge of the claim: the states that enable it */
   dd *failing;          /* the pairs that are errors, or whose step is one */
   dd *reached;          /* the pairs reached from the initial one */
-  uint32_t n_movers;    /* components to be fair to, or 0 */
-  dd *enabled;          /* by component: the states in which it can move */
+  uint32_t n_conditions; /* of fairness (labels.h), or 0 */
+  dd *enabled;          /* by condition: the states that enable it */
   dd *premise;          /* see pairs_premise() */
-  dd *looping, *merged; /* private */
+  bool is_stopped;      /* see pairs_stop() */
+  dd *looping, *merged, *faulty; /* private */
 };
 
 struct demand { /* what a step must satisfy */
   uint64_t marks;
-  uint32_t mover;   /* TS_NONE: any process */
+  uint32_t condition;   /* one that it takes, or TS_NONE */
   bool skips_loops; /* the claim must change its state */
 };
 
@@ -37,6 +38,10 @@ struct demand { /* what a step must satisfy */
 
 /* Those that may collect garbage say so. This one does. */
 void pairs_explore(struct pair_sets *);
+/* Under stated fairness: the product of the runs that have stopped, whose steps all repeat
+ * their state. `stopping` gets the pairs of the explored product in which a run may stop. */
+struct pair_sets pairs_stop(struct pair_sets *, dd *stopping);
+bool pairs_is_strong(const struct pair_sets *, uint32_t condition);
 /* A kept copy, or an empty set for NULL. */
 dd *pairs_copy(struct pair_sets *, const dd *);
 bool pairs_are_empty(const struct pair_sets *, const dd *);
@@ -49,8 +54,8 @@ static inline dd pairs_premise(const struct pair_sets *p, uint32_t premise, uint
 }
 /* Sets `result` to the pairs of `within` that have one of these states. */
 void pairs_select(struct pair_sets *, dd *result, const dd *within, dd states);
-/* Adds the pairs of `within` in which the component cannot move. */
-void pairs_add_disabled(struct pair_sets *, dd *set, const dd *within, uint32_t mover);
+/* Adds the pairs of `within` in which the condition is disabled. */
+void pairs_add_disabled(struct pair_sets *, dd *set, const dd *within, uint32_t condition);
 
 /* The pairs of `within` that one step connects with the set. `result` must be neither. */
 void pairs_step(struct pair_sets *, enum direction, const dd *set, const dd *within,

@@ -2,6 +2,7 @@
  * automaton. See product.h. */
 #include "ts/product/product.h"
 
+#include "ts/fairness.h"
 #include "ts/product/next_state.h"
 #include "ts/product/shape.h"
 
@@ -87,6 +88,10 @@ struct ts *ts_product_open(const struct ts *system, const struct claim *automato
   *why = automaton->too_large != NULL ? automaton->too_large
                                       : "a state of the automaton has more than 1024 edges";
   if (automaton->too_large != NULL || product_max_edges(automaton) > PRODUCT_EDGES)
+    return NULL;
+  *why = "the model has more than 4,096 conditions of fairness";
+  if (automaton->assumes_fairness &&
+      system->shape->fairness->n_conditions > TS_MAX_FAIR_CONDITIONS)
     return NULL;
   *why = PRODUCT_NO_MEMORY;
   struct arena *arena = arena_open(budget, BUDGET_MODEL);

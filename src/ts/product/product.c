@@ -8,6 +8,7 @@
  */
 #include "ts/product/product.h"
 
+#include "ts/movers.h"
 #include "ts/product/claim_steps.h"
 #include "ts/product/next_state.h"
 #include "ts/product/premises.h"
@@ -30,10 +31,17 @@ struct expansion {
   uint32_t n_edges;
 };
 
+/* The highest bit of the claim's slot, in its last byte. */
+enum { STOPPED_BYTE = 3, STOPPED_BIT = 0x80 };
+
 uint32_t ts_product_state(const uint8_t *state) {
   uint32_t at;
   memcpy(&at, state, sizeof at);
-  return at;
+  return at & ~((uint32_t)STOPPED_BIT << 8 * STOPPED_BYTE);
+}
+
+bool ts_product_has_stopped(const uint8_t *state) {
+  return (state[STOPPED_BYTE] & STOPPED_BIT) != 0;
 }
 
 const uint8_t *ts_product_system(const uint8_t *state) {
@@ -134,15 +142,20 @@ static void put_row(const struct expansion *s, uint32_t from, uint32_t to, uint3
   finish_row(s, to, k);
 }
 
+/* The free part of the batch, as the system sees it. */
+static inline struct ts_batch free_part(const struct expansion *s) {
+  struct ts_batch inner = *s->out;
+  inner.edge += inner.n;
+  inner.rows = row_at(s, 0) + PRODUCT_BYTES;
+  inner.n = 0;
+  return inner;
+}
+
 /* Lets the system write at most `max` successors to the free part of the batch, without adding
  * them to it. Returns what its successors() does. */
 static int32_t system_successors(const struct expansion *s, struct ts_event *cursor,
                                  const uint64_t *skip, uint32_t max, uint32_t *found) {
-  struct ts_batch *out = s->out;
-  struct ts_batch inner = *out;
-  inner.edge = out->edge + out->n;
-  inner.rows = row_at(s, 0) + PRODUCT_BYTES;
-  inner.n = 0;
+  struct ts_batch inner = free_part(s);
   inner.capacity = max;
   const int32_t status = s->code->successors(s->p->system, ts_product_system(s->state),
                                              s->length, cursor, skip, &inner);
@@ -192,13 +205,25 @@ static uint32_t enabled_from(const struct expansion *s, uint32_t k) {
   return j;
 }
 
-/* Sets *ended if the system has no event, not even a skipped one. The batch must have a free
- * row. Returns 2 if a stop was requested, and otherwise 0. */
-static int32_t has_ended(const struct expansion *s, bool *ended) {
+/* Why the system may stay in its state. */
+enum rest { MUST_MOVE, HAS_ENDED, MAY_STOP };
+
+/* A skipped event counts as possible. The batch must have a free row. Returns TS_STOPPED if an
+ * interruption was requested, and otherwise TS_DONE. */
+static int32_t find_rest(const struct expansion *s, enum rest *rest) {
+  const struct claim *claim = s->p->automaton;
   struct ts_event cursor = {0, 0};
   uint32_t found;
-  const int32_t status = system_successors(s, &cursor, NULL, 1, &found);
-  *ended = status == TS_DONE && found == 0;
+  bool may_stop = ts_product_has_stopped(s->state);
+  int32_t status = may_stop ? TS_DONE : system_successors(s, &cursor, NULL, 1, &found);
+  if (!may_stop && status == TS_DONE && found == 0) {
+    *rest = claim->ignores_finite_runs ? MUST_MOVE : HAS_ENDED;
+    return TS_DONE;
+  }
+  if (!may_stop && status != TS_STOPPED && claim->assumes_fairness)
+    status = movers_test_stop(s->p->system, ts_product_system(s->state), s->length,
+                              free_part(s), &may_stop);
+  *rest = may_stop ? MAY_STOP : MUST_MOVE;
   return status == TS_STOPPED ? TS_STOPPED : TS_DONE;
 }
 
@@ -206,11 +231,11 @@ static bool is_skipped(const uint64_t *skip, uint32_t action) {
   return skip != NULL && (skip[action / 64] >> action % 64 & 1) != 0;
 }
 
-/* Appends the stutter steps, if the system has no event. Returns what successors() does. */
+/* Appends the stutter steps, if the system may rest. Returns what successors() does. */
 static int32_t stutter_steps(const struct expansion *s, struct ts_event *cursor,
                              const uint64_t *skip) {
   const uint32_t action = s->p->stutter;
-  bool ended;
+  enum rest rest;
   if (is_skipped(skip, action))
     return TS_DONE;
   if (s->out->n == s->out->capacity) {
@@ -218,13 +243,17 @@ static int32_t stutter_steps(const struct expansion *s, struct ts_event *cursor,
       *cursor = (struct ts_event){action, 0};
     return TS_MORE;
   }
-  if (has_ended(s, &ended) == TS_STOPPED)
+  if (find_rest(s, &rest) == TS_STOPPED)
     return TS_STOPPED;
   const uint32_t from = enabled_from(s, cursor->action == action ? cursor->choice : 0);
-  if (!ended || from == s->n_edges)
+  if (rest == MUST_MOVE || from == s->n_edges)
     return TS_DONE;
   put_stutter(s);
-  const uint32_t to = replicate_partly(s, from);
+  const uint32_t first = s->out->n, to = replicate_partly(s, from);
+  for (uint32_t i = first; rest == MAY_STOP && i < s->out->n; i++) {
+    s->out->rows[i * s->out->stride + STOPPED_BYTE] |= STOPPED_BIT;
+    s->out->edge[i].changed |= 1;
+  }
   if (to == s->n_edges)
     return TS_DONE;
   *cursor = (struct ts_event){action, s->enabled[to]};
@@ -286,20 +315,34 @@ static int32_t put_fault(const struct product *p, struct ts_event *cursor, const
   return TS_DONE;
 }
 
+/* True if one of the batch's events from `first` on begins with a step that enables a condition
+ * of fairness. */
+static bool enables_condition(const struct expansion *s, uint32_t first) {
+  const struct ts_action *action = s->p->system->shape->action;
+  for (uint32_t i = first; i < s->out->n; i++)
+    if (action[s->out->edge[i].event.action].mover->n_enabled > 0)
+      return true;
+  return false;
+}
+
 /* Appends all successors, given the enabled edges of the claim. */
 static int32_t all_steps(const struct expansion *s, struct ts_event *cursor,
                          const uint64_t *skip) {
+  const struct claim *claim = s->p->automaton;
+  const uint32_t first = s->out->n;
   bool any = false;
   if (s->n_edges == 0)
     return TS_DONE;
-  if (cursor->action < s->p->stutter) {
+  if (cursor->action < s->p->stutter && !ts_product_has_stopped(s->state)) {
     const int32_t status = system_steps(s, cursor, skip, &any);
     if (status != TS_DONE)
       return status;
   }
   /* A goal is tested in each state, so repeating the last one would only add a cycle. */
-  const bool stutters = !s->p->automaton->ignores_finite_runs && s->p->automaton->goal == NULL;
-  return any || !stutters ? TS_DONE : stutter_steps(s, cursor, skip);
+  const bool may_rest = claim->assumes_fairness
+                            ? !enables_condition(s, first)
+                            : !any && !claim->ignores_finite_runs && claim->goal == NULL;
+  return may_rest ? stutter_steps(s, cursor, skip) : TS_DONE;
 }
 
 /* The successors for a claim with variables, whose paths take the role of its edges. */

@@ -5,7 +5,8 @@
  * reads the system's current state, and the system moves. A run of the product that passes all
  * marks infinitely often is thus a run of the system that the automaton accepts. If the system
  * has no event, it stays in its state and the automaton keeps reading that. This *stutter step*
- * is an extra action, numbered last.
+ * is an extra action, numbered last. Under stated fairness (ts/fairness.h), a run also stops by
+ * this step. The product's state then records that, and has no other step from there on.
  *
  * The system's actions keep their numbers. Its slots and components move up by one, because
  * slot 0 and component 0 are the automaton's. An event's choice is c * E + k, where c is the
@@ -40,6 +41,9 @@ void ts_product_close(struct ts *);
 /* The two parts of a product state: the automaton's state and the system's. */
 uint32_t ts_product_state(const uint8_t *state);
 const uint8_t *ts_product_system(const uint8_t *state);
+
+/* True if the run has stopped, although the system could go on. */
+bool ts_product_has_stopped(const uint8_t *state);
 
 /* The system of a product. */
 const struct ts *ts_product_model(const struct ts *product);

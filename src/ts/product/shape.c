@@ -80,13 +80,14 @@ static void make_atoms_visible(struct arena *arena, struct ts_control *p,
 }
 
 /* The product's facts for partial order reduction. NULL if the system has none, the atoms'
- * accesses are unknown, or the claim is not stutter-invariant. `first_slot` skips the claim's
- * state in the state vector. */
+ * accesses are unknown, or the claim is not stutter-invariant or assumes stated fairness.
+ * `first_slot` skips the claim's state in the state vector. */
 static const struct ts_control *product_control(struct arena *arena,
                                                 const struct ts_shape *system,
                                                 const struct claim *claim) {
   const struct ts_control *c = system->control;
-  if (c == NULL || c->first_atom_access == NULL || !claim->stutter_invariant)
+  if (c == NULL || c->first_atom_access == NULL || !claim->stutter_invariant ||
+      claim->assumes_fairness)
     return NULL;
   struct ts_control *p = ARENA_NEW(arena, struct ts_control);
   *p = *c;
@@ -149,7 +150,7 @@ static void make_slots(struct arena *arena, struct ts_shape *p, const struct ts_
   struct ts_slot *slot = COPY(arena, s->slot, s->n_slots);
   struct ts_variable *variable = COPY(arena, s->variable, s->n_variables);
   struct ts_component *component = COPY(arena, s->component, s->n_components);
-  const uint32_t bits = bits_for(a->n_states);
+  const uint32_t bits = a->assumes_fairness ? 32 : bits_for(a->n_states); /* with the stop */
   for (uint32_t i = 1; i <= s->n_slots; i++) {
     slot[i].variable++;
     slot[i].offset += PRODUCT_BYTES;

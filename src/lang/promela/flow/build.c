@@ -357,6 +357,7 @@ static struct flow_node *build_choice(struct flow *f, const struct promela_stmt 
   node->is_loop = stmt->kind == PROMELA_DO;
   for (uint32_t i = 0; i < stmt->options.n; i++) {
     struct flow_sequence *option = build_sequence(f, stmt->options.at[i]);
+    option->fairness = stmt->options.at[i]->fairness;
     push_part(f, &node->parts, option);
   }
   for (uint32_t i = 0; i < node->parts.n && f->proctype->kind != PROMELA_NEVER; i++)

@@ -19,9 +19,37 @@ static bool is_dead(const struct flow_node *choice, const struct flow_node *opti
 
 /* ---- edges ---- */
 
-static void push_edge(struct flow *f, struct flow_edges *list, const struct flow_node *origin) {
-  struct flow_edge *e = ARENA_PUSH(f->arena, list);
-  e->origin = origin;
+static void push_edge(struct flow *f, struct flow_edges *list, const struct flow_node *origin,
+                      const struct ir_marked *marked) {
+  *ARENA_PUSH(f->arena, list) = (struct flow_edge){.origin = origin, .marked = marked};
+}
+
+/* Adds the mark of an option, which may be NULL, to those around it. */
+static const struct ir_marked *add_mark(struct flow *f, const struct ir_fairness *mark,
+                                        const struct ir_marked *outer) {
+  if (mark == NULL)
+    return outer;
+  if (mark->kind == IR_UNFAIR && outer != NULL && outer->mark->kind != IR_UNFAIR &&
+      promela_is_new_remark(f->model, mark->span, "unfair")) {
+    diag_error(f->diag, mark->span, "this unfair option opens a fair one");
+    diag_hint(f->diag, "move it out of the marked group of options");
+  }
+  struct ir_marked *marked = ARENA_NEW(f->model->arena, struct ir_marked);
+  *marked = (struct ir_marked){mark, outer};
+  return marked;
+}
+
+/* A condition of fairness is enabled or not in the states between steps, and an atomic
+ * sequence is one step. */
+static void refuse_atomic_marks(struct flow *f, const struct flow_node *node) {
+  for (uint32_t i = 0; i < node->edges.n && node->sequence != 0; i++) {
+    const struct ir_marked *marked = node->edges.at[i].marked;
+    if (marked == NULL || !promela_is_new_remark(f->model, marked->mark->span, "atomic"))
+      continue;
+    diag_error(f->diag, marked->mark->span,
+               "an option with a mark of fairness cannot be chosen within an atomic sequence");
+    diag_hint(f->diag, "put the selection outside: if :: fair atomic { … } fi");
+  }
 }
 
 /* Whether the node is an else, or a block that begins with one. */
@@ -47,7 +75,7 @@ static void postpone_else(struct flow *f, struct flow_edge *edge, uint32_t from,
 
 /* Appends the first step of each option, descending into nested choices and blocks. */
 static void add_options(struct flow *f, struct flow_edges *list,
-                        const struct flow_node *choice) {
+                        const struct flow_node *choice, const struct ir_marked *outer) {
   uint32_t own_else = UINT32_MAX;
   for (uint32_t i = 0; i < choice->parts.n; i++) {
     const struct flow_node *option = flow_start(choice->parts.at[i]);
@@ -55,10 +83,11 @@ static void add_options(struct flow *f, struct flow_edges *list,
       continue;
     if (own_else == UINT32_MAX && is_else(option))
       own_else = list->n;
+    const struct ir_marked *marked = add_mark(f, choice->parts.at[i]->fairness, outer);
     if (flow_is_choice(option))
-      add_options(f, list, option);
+      add_options(f, list, option, marked);
     else if (option->kind != FLOW_UNLESS)
-      push_edge(f, list, option);
+      push_edge(f, list, option, marked);
   }
   if (own_else != UINT32_MAX)
     postpone_else(f, list->at, own_else, list->n);
@@ -78,9 +107,9 @@ static void note_inner_else(struct flow *f, const struct flow_node *node) {
 
 static void find_edges(struct flow *f, struct flow_node *node) {
   if (flow_is_choice(node))
-    add_options(f, &node->edges, node);
+    add_options(f, &node->edges, node, NULL);
   else if (node->kind != FLOW_UNLESS)
-    push_edge(f, &node->edges, node);
+    push_edge(f, &node->edges, node, NULL);
 }
 
 const struct flow_edges *flow_guards(const struct flow_node *dstep, struct flow_node **inside) {
@@ -128,7 +157,7 @@ static void add_escape(struct flow *f, struct flow_edges *list, const struct flo
     (void)ARENA_PUSH(f->arena, list);
     for (uint32_t j = list->n - 1; j > 0; j--)
       list->at[j] = list->at[j - 1];
-    list->at[0] = (struct flow_edge){origin, start->number};
+    list->at[0] = (struct flow_edge){origin, start->number, start->edges.at[i].marked};
   }
   for (uint32_t i = list->n - before; i-- > 0;)
     if (is_else(list->at[i].origin))
@@ -224,8 +253,10 @@ static void add_all_edges(struct flow *f) {
     find_edges(f, node);
     note_inner_else(f, node);
   }
-  for (uint32_t i = 0; i < f->nodes.n; i++)
+  for (uint32_t i = 0; i < f->nodes.n; i++) {
     add_escapes(f, f->nodes.at[i]);
+    refuse_atomic_marks(f, f->nodes.at[i]);
+  }
   f->location = ARENA_ARRAY(f->arena, f->nodes.n, struct flow_node *);
   push_reached(f, f->start);
   for (uint32_t i = 0; i < f->n_locations; i++)

@@ -40,6 +40,8 @@ static void make_frames(struct promela_lower *l) {
     frame->process = ARENA_NEW(l->arena, struct ir_process);
     frame->process->name = p->name;
     frame->process->span = p->span;
+    frame->process->fairness = p->fairness;
+    frame->process->n_option_marks = p->n_option_marks;
     frame->process->is_deterministic =
         lower_record_revision(l, IR_REVISION_1, p->deterministic);
     frame->process->index = l->ir.n_processes;
@@ -224,6 +226,7 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->lists_conditions = options->lists_conditions;
   l->has_claim = has_claim(model, options);
   init_model(l, options);
+  l->ir.first_fairness = model->first_fairness;
   lower_symbols(l);
   make_frames(l);
   lower_note_links(l, options);

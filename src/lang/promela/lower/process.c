@@ -299,6 +299,7 @@ static void push_edges(struct process_builder *m, uint32_t from, const struct fl
     assert(node->dstep == NULL || (e->origin->dstep == node->dstep && e->escape == 0));
     const uint32_t n =
         m->is_too_large ? 1 : count_positions(m->l, e->origin, node->dstep != NULL);
+    const uint32_t first = m->edges.n;
     for (m->l->position = 0; m->l->position < n; m->l->position++)
       if (node->dstep != NULL)
         push_inside(m, from, e->origin);
@@ -307,6 +308,8 @@ static void push_edges(struct process_builder *m, uint32_t from, const struct fl
       else
         push_step(m, from, e->origin)->escape = e->escape;
     m->l->position = 0;
+    for (uint32_t k = first; k < m->edges.n; k++)
+      m->edges.at[k].marked = e->marked;
   }
 }
 

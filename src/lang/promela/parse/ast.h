@@ -18,6 +18,7 @@
 #ifndef CAIRN_LANG_PROMELA_PARSE_AST_H
 #define CAIRN_LANG_PROMELA_PARSE_AST_H
 
+#include "ir/fairness.h"
 #include "lang/promela/parse/ast_decl.h"
 #include "lang/promela/parse/ast_expr.h"
 
@@ -102,6 +103,7 @@ enum promela_stmt_kind {
 /* A list of statements. Only that of a generated block can be empty. */
 struct promela_sequence {
   struct span span;
+  const struct ir_fairness *fairness; /* the mark of an option, which others may share; or NULL */
   struct promela_stmt **at;
   uint32_t n, capacity;
 };
@@ -227,6 +229,8 @@ struct promela_proctype {
   struct promela_label_list labels;
   struct promela_sequence exclusive; /* its xr and xs statements */
   uint32_t n_blocks;
+  const struct ir_fairness *fairness; /* this and the next member: as in struct ir_process */
+  uint32_t n_option_marks;
 };
 
 struct promela_formula {
@@ -304,6 +308,7 @@ struct promela_model {
     uint32_t n, capacity;
   } lets;                             /* in `tree` */
   struct promela_proctype *initially; /* may be NULL */
+  struct span first_fairness;         /* as in struct ir_model */
   /* Features that need special support in the search. */
   bool has_long_channel; /* the length of some channel does not fit a byte */
   bool uses_enabled, uses_pc_value, uses_last, uses_np, uses_priority, uses_c_code,

@@ -1,6 +1,6 @@
 /* family.c - unrolls `any` into options, and `each` into a sequence.
  *
- *   option  :: {any binder} sequence
+ *   option  :: {any binder | mark} sequence
  *   each    each binder { sequence }
  *
  * A `where` that is not constant becomes part of an option's first step, and in `each` a test
@@ -265,48 +265,69 @@ static bool check_where(struct promela_parser *p, const struct promela_copy *cop
 
 /* ---- any ---- */
 
+/* What the prefixes of an option have said so far. */
+struct family {
+  struct promela_options *options;
+  const struct ir_fairness *fairness;
+};
+
+static bool parse_rest(struct promela_parser *, const struct promela_copy *, struct family);
+
 static bool parse_members(struct promela_parser *p, const struct promela_copy *copy,
                           void *context) {
-  struct promela_options *options = context;
-  const uint32_t first = options->n;
+  const struct family *family = context;
+  const uint32_t first = family->options->n;
   skip_separators(p);
-  if (!check_where(p, copy))
+  if (!check_where(p, copy) || !parse_rest(p, copy, *family))
     return false;
-  if (promela_at_binder(p, "any")) {
-    if (!promela_unroll(p, &(struct promela_binder){"any", true, parse_members, options}))
-      return false;
-  } else {
-    p->is_at_guard = true;
-    struct promela_sequence *option = p->grammar->sequence(p);
-    if (option == NULL)
-      return false;
-    promela_open_option(p, option);
-    const struct promela_stmt *start = opening(option);
-    if (start != NULL && start->kind == PROMELA_ELSE) {
-      if (promela_error(p, (struct promela_position){.span = start->span, .call = start->call},
-                        "'else' cannot follow 'any'"))
-        promela_hint(p, "make it an option of its own, which waits for the whole family");
-      return false;
-    }
-    if (!copy->is_dry)
-      *ARENA_PUSH(p->tree, options) = option;
-  }
-  for (uint32_t i = first; i < options->n; i++)
-    if (!join_where(p, options->at[i], copy, copy->where))
+  for (uint32_t i = first; i < family->options->n; i++)
+    if (!join_where(p, family->options->at[i], copy, copy->where))
       return false;
   return true;
 }
 
-/* An empty family becomes the option `false`, so that no selection is without options. */
-bool promela_parse_any(struct promela_parser *p, struct promela_options *options) {
-  const struct promela_position begin = p->token.position;
-  const uint32_t before = options->n;
-  if (p->d_step != NULL) {
-    if (promela_error(p, begin, "in a d_step, 'any' would always take its first value"))
+/* Parses the remaining prefixes and the sequence. `copy` is that of the last binder, or NULL. */
+static bool parse_rest(struct promela_parser *p, const struct promela_copy *copy,
+                       struct family family) {
+  if (promela_at_marked_option(p)) {
+    family.fairness = promela_parse_option_mark(p, family.fairness);
+    return family.fairness != NULL ? parse_rest(p, copy, family) : promela_stop(p);
+  }
+  if (promela_at_binder(p, "any")) {
+    if (p->d_step == NULL)
+      return promela_unroll(p, &(struct promela_binder){"any", true, parse_members, &family});
+    if (promela_error(p, p->token.position,
+                      "in a d_step, 'any' would always take its first value"))
       promela_hint(p, "put 'any' in front of the d_step, or write atomic instead");
     return promela_stop(p);
   }
-  if (!promela_unroll(p, &(struct promela_binder){"any", true, parse_members, options}))
+  p->is_at_guard = true;
+  struct promela_sequence *option = p->grammar->sequence(p);
+  if (option == NULL)
+    return false;
+  option->fairness = family.fairness;
+  promela_open_option(p, option);
+  const struct promela_stmt *start = opening(option);
+  if (copy != NULL && start != NULL && start->kind == PROMELA_ELSE) {
+    if (promela_error(p, (struct promela_position){.span = start->span, .call = start->call},
+                      "'else' cannot follow 'any'"))
+      promela_hint(p, "make it an option of its own, which waits for the whole family");
+    return false;
+  }
+  if (copy == NULL || !copy->is_dry)
+    *ARENA_PUSH(p->tree, family.options) = option;
+  return true;
+}
+
+bool promela_at_prefix(struct promela_parser *p) {
+  return promela_at_binder(p, "any") || promela_at_marked_option(p);
+}
+
+/* An empty family becomes the option `false`, so that no selection is without options. */
+bool promela_parse_prefixed(struct promela_parser *p, struct promela_options *options) {
+  const struct promela_position begin = p->token.position;
+  const uint32_t before = options->n;
+  if (!parse_rest(p, NULL, (struct family){options, NULL}))
     return false;
   if (options->n == before) {
     struct promela_stmt *never = generated(p, PROMELA_EXPR, begin, "false");

@@ -121,17 +121,30 @@ static bool parse_active(struct promela_parser *p, uint32_t *n) {
   return true;
 }
 
-/* proctype: [active …] (proctype | D_proctype) NAME ( parameters )
+/* [mark]. It leaves the parser at `proctype`, unless it returns false. */
+static bool parse_head_mark(struct promela_parser *p, const struct ir_fairness **mark) {
+  if (promela_at_marked_proctype(p) && (*mark = promela_parse_fairness(p)) == NULL)
+    return false;
+  if (promela_at(p, PROMELA_T_PROCTYPE) || promela_at(p, PROMELA_T_D_PROCTYPE))
+    return true;
+  if (*mark == NULL)
+    return promela_unexpected(p, "'proctype'");
+  if (promela_error(p, p->token.position, "a mark of fairness stands directly before 'proctype'"))
+    promela_hint(p, promela_at(p, PROMELA_T_INIT)
+                        ? "write init as: active fair proctype main()"
+                        : "write it as in: active [2] fair proctype P()");
+  return promela_stop(p);
+}
+
+/* proctype: [active …] [mark] (proctype | D_proctype) NAME ( parameters )
  *           [priority …] [provided …] body */
 static void parse_proctype(struct promela_parser *p) {
   uint32_t n_active = 0;
-  if (promela_at(p, PROMELA_T_ACTIVE) && !parse_active(p, &n_active))
+  const struct ir_fairness *mark = NULL;
+  if ((promela_at(p, PROMELA_T_ACTIVE) && !parse_active(p, &n_active)) ||
+      !parse_head_mark(p, &mark))
     return;
   const bool deterministic = promela_at(p, PROMELA_T_D_PROCTYPE);
-  if (!deterministic && !promela_at(p, PROMELA_T_PROCTYPE)) {
-    promela_unexpected(p, "'proctype'");
-    return;
-  }
   promela_advance(p);
   struct promela_position position;
   struct promela_name *name = promela_new_name(p, "the name of a proctype", &position);
@@ -141,6 +154,7 @@ static void parse_proctype(struct promela_parser *p) {
   proctype->span = position.span;
   proctype->n_active = n_active;
   proctype->deterministic = deterministic;
+  proctype->fairness = mark;
   name->proctype = proctype;
   enter_proctype(p, proctype);
   if (promela_expect(p, PROMELA_T_LPAREN, "after the name of a proctype") &&
@@ -413,6 +427,8 @@ static void parse_unit(struct promela_parser *p) {
       promela_parse_let(p);
     else if (promela_at_word(p, "initially"))
       parse_initially(p);
+    else if (promela_at_marked_proctype(p))
+      parse_proctype(p);
     else
       promela_unexpected(p, "a proctype, init, a declaration or another part of a model");
   }

@@ -470,8 +470,10 @@ bool promela_at_quantifier(struct promela_parser *, enum ir_form_kind *);
 struct promela_expr *promela_parse_quantifier(struct promela_parser *, enum ir_form_kind);
 void promela_parse_let(struct promela_parser *);
 struct promela_expr *promela_parse_let_call(struct promela_parser *, struct promela_let *);
-/* Appends the members of the family at the current token. */
-bool promela_parse_any(struct promela_parser *, struct promela_options *);
+/* True at the `any` or the mark of fairness that may follow `::`. */
+bool promela_at_prefix(struct promela_parser *);
+/* Parses an option that begins with these, and appends the members of its family. */
+bool promela_parse_prefixed(struct promela_parser *, struct promela_options *);
 /* Parses an `each` into a node fresh from promela_new_stmt(). */
 bool promela_parse_each(struct promela_parser *, struct promela_stmt *);
 /* True of a block without a step, which only an empty `each` makes. */
@@ -481,6 +483,16 @@ void promela_clear_if_empty(struct promela_stmt *);
 /* Prepares a sequence for sharing its first location with others. An `each` there skips its
  * first copy by a negated test, since an `else` would also wait for them. */
 void promela_open_option(struct promela_parser *, struct promela_sequence *);
+
+/* ---- fairness.c ---- */
+
+/* True at a mark in front of a unit, and at the start of an option. */
+bool promela_at_marked_proctype(struct promela_parser *);
+bool promela_at_marked_option(struct promela_parser *);
+/* Both return NULL after an error. `earlier` is the mark that the option has so far, or NULL. */
+struct ir_fairness *promela_parse_fairness(struct promela_parser *);
+const struct ir_fairness *promela_parse_option_mark(struct promela_parser *,
+                                                    const struct ir_fairness *earlier);
 
 /* ---- type.c ---- */
 

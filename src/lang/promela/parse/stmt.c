@@ -291,8 +291,8 @@ static bool parse_options(struct promela_parser *p, struct promela_stmt *stmt,
   }
   while (promela_take(p, PROMELA_T_OPTION)) {
     p->is_at_guard = true;
-    if (promela_at_binder(p, "any")) {
-      if (!promela_parse_any(p, &stmt->options))
+    if (promela_at_prefix(p)) {
+      if (!promela_parse_prefixed(p, &stmt->options))
         return false;
       continue;
     }

@@ -220,6 +220,8 @@ bool native_may_join(const struct ir_model *m) {
   if (!m->has_instances || m->embedded != NULL)
     return false;
   const bool hands_over = emit_may_hand_over(m);
+  if (hands_over && m->assumes_fairness) /* receives that lead to one state may differ in it */
+    return false;
   for (uint32_t i = 0; i < m->n_processes; i++)
     if (m->process[i]->n_instances > 0 && emit_meetings(m, m->process[i], hands_over) != NULL)
       return true;

@@ -1,0 +1,90 @@
+/* fairness.c - parses the marks of fairness, on proctypes and options.
+ *
+ *   mark  [strongly] fair | unfair
+ *
+ * These words are not reserved: at the start of an option, any other meaning comes first.
+ */
+#include "lang/promela/parse/parser.h"
+
+static bool at_word_of_mark(const struct promela_parser *p) {
+  return promela_at_word(p, "fair") || promela_at_word(p, "strongly") ||
+         promela_at_word(p, "unfair");
+}
+
+bool promela_at_marked_proctype(struct promela_parser *p) {
+  if (!at_word_of_mark(p))
+    return false;
+  const struct promela_token *next = promela_peek(p);
+  return next->kind == PROMELA_T_PROCTYPE || next->kind == PROMELA_T_D_PROCTYPE ||
+         next->kind == PROMELA_T_INIT || next->kind == PROMELA_T_ACTIVE ||
+         (next->kind == PROMELA_T_NAME && promela_token_is(next, "fair"));
+}
+
+/* `fair -> …` is a guard whose variable is not declared. */
+bool promela_at_marked_option(struct promela_parser *p) {
+  if (!at_word_of_mark(p) || promela_find_bound(p) != NULL)
+    return false;
+  const struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
+  const struct promela_token *next = promela_peek(p);
+  if (name->binding != NULL || promela_other_meaning(name) != NULL)
+    return false;
+  return next->implied ||
+         (next->kind != PROMELA_T_COLON && next->kind != PROMELA_T_SEMICOLON &&
+          next->kind != PROMELA_T_ARROW && next->kind != PROMELA_T_LBRACKET &&
+          next->kind != PROMELA_T_AT && next->kind != PROMELA_T_ASSIGN);
+}
+
+static void take_word(struct promela_parser *p) {
+  promela_advance(p);
+  if (p->token.implied)
+    promela_advance(p);
+}
+
+struct ir_fairness *promela_parse_fairness(struct promela_parser *p) {
+  const struct promela_position begin = p->token.position;
+  struct ir_fairness *mark = ARENA_NEW(p->arena, struct ir_fairness);
+  mark->span = begin.span;
+  mark->kind = promela_at_word(p, "unfair") ? IR_UNFAIR
+               : promela_at_word(p, "fair") ? IR_WEAKLY_FAIR
+                                            : IR_STRONGLY_FAIR;
+  if (!promela_allow_form(p, "marks of fairness"))
+    return NULL;
+  promela_note_use(p, &p->model->first_fairness);
+  if (mark->kind == IR_STRONGLY_FAIR) {
+    take_word(p);
+    if (!promela_at_word(p, "fair")) {
+      promela_unexpected(p, "'fair' after 'strongly'");
+      return NULL;
+    }
+  }
+  take_word(p);
+  return mark;
+}
+
+static const char *values_of(struct promela_parser *p, const struct promela_bound *bound) {
+  if (bound == NULL)
+    return NULL;
+  const char *outer = values_of(p, bound->previous);
+  return arena_printf(p->arena, "%s%s%s = %d", outer == NULL ? "" : outer,
+                      outer == NULL ? "" : ", ", bound->name->text, (int)bound->number);
+}
+
+const struct ir_fairness *promela_parse_option_mark(struct promela_parser *p,
+                                                    const struct ir_fairness *earlier) {
+  const enum promela_process_kind kind = p->proctype->kind;
+  if (earlier != NULL) {
+    if (promela_error(p, p->token.position, "an option has at most one mark of fairness"))
+      promela_hint(p, "to give a group of options a further one, mark an 'if' around them");
+    return NULL;
+  }
+  if (kind != PROMELA_PROCTYPE && kind != PROMELA_INIT) {
+    promela_error(p, p->token.position, "only the options of a process can be fair or unfair");
+    return NULL;
+  }
+  struct ir_fairness *mark = promela_parse_fairness(p);
+  if (mark != NULL && p->n_dry == 0) {
+    mark->values = values_of(p, p->bound);
+    mark->index = p->proctype->n_option_marks++;
+  }
+  return mark;
+}

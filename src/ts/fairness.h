@@ -1,0 +1,37 @@
+/* fairness.h - the conditions of fairness that a model states.
+ *
+ * A *condition* is a set of steps of one process. An event *takes* it if the process begins
+ * its part of the event with one of these, and a state *enables* it likewise (ts_mover says
+ * which). A fair run takes a weak condition infinitely often if it is always enabled from some
+ * point on, and a strong one if it is enabled infinitely often. A run may also *stop* in any
+ * state that enables none.
+ */
+#ifndef CAIRN_TS_FAIRNESS_H
+#define CAIRN_TS_FAIRNESS_H
+
+#include "ts/claim.h"
+#include "ts/ts.h"
+
+#define TS_MAX_FAIR_CONDITIONS 4096u
+
+struct ts_fair_condition {
+  const struct ts_owner *owner;
+  struct ts_position position; /* of the mark, which all its conditions share */
+  const char *values;          /* those of the binders to the left of the mark, or NULL */
+  bool is_strong;
+  bool is_of_process; /* the mark is on the proctype, and not on an option */
+};
+
+struct ts_fairness {
+  uint32_t n_conditions; /* 0 if all marks are `unfair` */
+  const struct ts_fair_condition *condition;
+  const uint64_t *idle; /* a bitmap of the actions whose events cannot enable a condition */
+};
+
+/* Those under which a product is searched; NULL for any other system. */
+static inline const struct ts_fairness *ts_assumed_fairness(const struct ts_shape *shape) {
+  return shape->product_of != NULL && shape->product_of->assumes_fairness ? shape->fairness
+                                                                          : NULL;
+}
+
+#endif
