@@ -249,8 +249,20 @@ static bool passes_within_bound(const struct driver *d) {
   return d->outcome->is_bounded;
 }
 
+/* The outcome of the search for safety, if that has found no error; else NULL. */
+static const struct outcome *proof_of_safety(const struct driver *d) {
+  for (uint32_t i = 0; i < d->plan.n_tasks; i++) {
+    const struct job_task *task = &d->job.tasks.at[i];
+    if (d->plan.task[i].claim == TS_NONE && task->is_done &&
+        task->attempt->outcome.verdict == OUTCOME_VERIFIED)
+      return &task->attempt->outcome;
+  }
+  return NULL;
+}
+
 void driver_print_messages(struct driver *d) {
-  print_warnings(&d->job.variants, d->summary.shown->variant->loaded, d->outcome);
+  print_warnings(&d->job.variants, d->summary.shown->variant->loaded, d->outcome,
+                 proof_of_safety(d));
   if (d->summary.native.remark != NULL && !d->plan.o->value[OPTION_QUIET].given)
     fprintf(d->plan.o->messages, "note: %s\n", d->summary.native.remark);
 }

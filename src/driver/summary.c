@@ -102,6 +102,7 @@ static void analyse_lasso(const struct loaded *l, const struct attempt *a,
                       &cycle)) {
       answer->excluded_by = cycle.excluded_by;
       answer->ends_in_deadlock = cycle.is_deadlock;
+      answer->stops = cycle.stops;
     }
   }
   arena_guard(l->arena, NULL);

@@ -70,9 +70,10 @@ struct outcome_claim {
   enum outcome_verdict verdict;
   enum search_guarantee guarantee;
   enum search_fairness fairness; /* the fairness that its search assumed */
-  /* Of its lasso, as in struct cycle. These two are known only among several violations. */
+  bool is_liveness;              /* it is a formula that needs a search for cycles */
+  /* Of its lasso, as in struct cycle. These three are known only among several violations. */
   enum search_fairness excluded_by;
-  bool ends_in_deadlock;
+  bool ends_in_deadlock, stops;
   enum search_error_kind error;
   enum search_limit limit; /* the limit that has left it undecided */
   bool ends_are_errors;    /* as in struct outcome */

@@ -150,7 +150,8 @@ struct search_pause_options {
 /* Which infinite runs count as counterexamples. In a weakly fair run, a process that is
  * eventually always enabled moves infinitely often. In a strongly fair run, so does one that is
  * enabled infinitely often. */
-enum search_fairness { SEARCH_UNFAIR, SEARCH_WEAK, SEARCH_STRONG };
+/* SEARCH_STATED occurs only in reports. A search learns of that fairness from its claim. */
+enum search_fairness { SEARCH_UNFAIR, SEARCH_WEAK, SEARCH_STRONG, SEARCH_STATED };
 
 struct engine;
 

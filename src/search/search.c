@@ -116,8 +116,8 @@ bool search_open_parts(struct search *s) {
     s->result->samples = samples_open(s->shape, s->budget);
     w->samples = s->result->samples;
   }
-  assert((search_n_pairs(s) == 0 && ts_assumed_fairness(s->shape) == NULL) || !(engine->needs & ENGINE_CYCLES) ||
-         (engine->needs & ENGINE_FAIR));
+  assert((search_n_pairs(s) == 0 && ts_assumed_fairness(s->shape) == NULL) ||
+         !(engine->needs & ENGINE_CYCLES) || (engine->needs & ENGINE_FAIR));
   if (engine->open != NULL && !engine->open(w))
     return false;
   if ((engine->needs & ENGINE_ORDER) && !worker_open_order(w, false))

@@ -225,8 +225,8 @@ bool search_walk_close(struct search_walk *);
 bool search_trail_cycles(const struct ts *, const struct search_trail *, struct budget *);
 /* The values for which the quantifiers of the claim's formula fail on a lasso, or NULL. */
 struct arena;
-const char *search_trail_failing(const struct ts *, const struct search_trail *,
-                                 struct arena *);
+struct claim_blame search_trail_failing(const struct ts *, const struct search_trail *,
+                                        struct arena *);
 
 const char *search_verdict_name(enum search_verdict);     /* "verified" … */
 const char *search_guarantee_name(enum search_guarantee); /* "exact" … */

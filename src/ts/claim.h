@@ -87,12 +87,20 @@ struct claim_whole {
                    bool *holds);
 };
 
+/* The copy of a quantified formula that fails on a lasso. */
+struct claim_blame {
+  const char *values; /* such as "c = 3"; NULL if no one choice is to blame */
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } atoms; /* the texts of those that it reads, and of those outside all copies */
+};
+
 /* A formula in which a quantifier encloses temporal operators. */
 struct claim_copies {
   struct claim_whole whole;
-  /* The values for which it fails on a lasso, such as "c = 3". NULL if no one choice is to
-   * blame. */
-  const char *(*failing)(const struct ltl_node *, const struct claim_lasso *, struct arena *);
+  struct claim_blame (*failing)(const struct ltl_node *, const struct claim_lasso *,
+                                struct arena *);
 };
 
 struct claim {

@@ -34,4 +34,14 @@ static inline const struct ts_fairness *ts_assumed_fairness(const struct ts_shap
                                                                           : NULL;
 }
 
+/* True if the model's language has marks of fairness, and its memory model allows them. */
+static inline bool ts_may_state_fairness(const struct ts_shape *shape) {
+  return ts_notes(shape)->n_statements > 0 && ts_notes(shape)->weak == NULL;
+}
+
+/* The type of a process as its author names it. */
+static inline const char *ts_written_type(const struct ts_owner *owner) {
+  return strcmp(owner->type, ":init:") == 0 ? "init" : owner->type;
+}
+
 #endif

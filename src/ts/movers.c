@@ -171,7 +171,8 @@ int32_t movers_test_stop(const struct ts *ts, const uint8_t *state, uint32_t len
   for (*may_stop = true; *may_stop && status == TS_MORE;) {
     one.n = 0;
     m.trace = (struct ts_trace){.at = word, .capacity = STOP_TRACE_WORDS, .last = TS_NONE};
-    status = ts_code(ts)->successors(ts, state, length, &cursor, ts->shape->fairness->idle, &one);
+    status =
+        ts_code(ts)->successors(ts, state, length, &cursor, ts->shape->fairness->idle, &one);
     if (status == TS_STOPPED || one.n == 0)
       continue;
     movers_of_action(&m, one.edge->event.action, forbid_stop, may_stop);

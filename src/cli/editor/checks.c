@@ -65,8 +65,11 @@ static void describe_claim(const struct outcome *outcome, const struct outcome_c
     fputs(outcome_remark(outcome), c->out);
   else if (claim->error == SEARCH_INVALID_END)
     fputs(OUTCOME_DEADLOCK, c->out);
-  if (!claim->is_shown && claim->excluded_by != SEARCH_UNFAIR)
-    fprintf(c->out, "; --fairness %s excludes this run",
+  if (!claim->is_shown && claim->stops)
+    fputs("; the run stops", c->out);
+  else if (!claim->is_shown && claim->excluded_by != SEARCH_UNFAIR &&
+           claim->fairness != SEARCH_STATED)
+    fprintf(c->out, "; %s fairness to all processes excludes this run",
             cycle_fairness_name(claim->excluded_by));
   set_message(row, c);
   json_object_set_new(row, "undecided", json_boolean(claim->is_undecided));

@@ -114,16 +114,16 @@ static bool error_holds(struct open_trail *s) {
   return false;
 }
 
-/* True if the run satisfies the fairness that the file records. */
+/* True if the run satisfies the fairness that the file records, or the model states. */
 static bool fairness_holds(struct open_trail *s) {
   struct cycle cycle;
-  if (s->file.fairness == SEARCH_UNFAIR || s->file.error.trail.n_cycle == 0)
+  if ((s->file.fairness == SEARCH_UNFAIR && ts_assumed_fairness(s->ts->shape) == NULL) ||
+      s->file.error.trail.n_cycle == 0)
     return true;
   if (!cycle_analyse(s->ts, &s->file.error.trail, s->loaded->budget, s->loaded->arena, false,
                      &cycle))
     arena_fail(s->loaded->arena); /* the run replays, so memory is short */
-  return cycle.excluded_by == SEARCH_UNFAIR ||
-         (cycle.excluded_by == SEARCH_STRONG && s->file.fairness == SEARCH_WEAK);
+  return cycle_is_fair(&cycle, s->file.fairness);
 }
 
 /* Faults are numbered with the model's first, then the claim's. Trails of 0.2.0 do not count
@@ -224,7 +224,9 @@ static const char *validate(struct open_trail *s) {
   if (!cause_holds(s))
     return arena_printf(arena, "the run ends in another error than '%s'", s->file.cause);
   return fairness_holds(s) ? NULL
-                           : "the cycle does not satisfy the fairness that the trail records";
+         : s->file.fairness == SEARCH_UNFAIR
+             ? "the cycle does not satisfy the fairness that the model states"
+             : "the cycle does not satisfy the fairness that the trail records";
 }
 
 static const char *open_trail_validate(struct open_trail *s) {

@@ -142,11 +142,13 @@ const char *judge_fairness(const struct loaded *l, const struct ts *ts,
   const enum search_fairness fairness = outcome->search->fairness;
   const uint32_t max = FAIR_GOALS - ts->shape->n_marks;
   struct cycle cycle;
-  if (fairness == SEARCH_UNFAIR || trail->n_cycle == 0 || ts->shape->n_marks == 0)
+  const bool is_stated = ts_assumed_fairness(ts->shape) != NULL;
+  if ((fairness == SEARCH_UNFAIR && !is_stated) || trail->n_cycle == 0 ||
+      ts->shape->n_marks == 0)
     return NULL;
-  const bool has_all = fair_processes(ts->shape) <= max;
+  const bool has_all = is_stated || fair_processes(ts->shape) <= max;
   if (cycle_analyse(ts, trail, l->budget, l->arena, has_all, &cycle)
-          ? cycle.excluded_by != SEARCH_WEAK && cycle.excluded_by != fairness
+          ? cycle_is_fair(&cycle, fairness)
           : has_all)
     return NULL;
   return has_all ? "the cycle that was found is unfair: this is a fault in Cairn"
@@ -235,6 +237,7 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
       .deadlocks = r->stats.deadlocks,
       .guarantee = outcome_has_witness(outcome) ? outcome_guarantee(outcome) : r->guarantee,
       .fairness = outcome_fairness(outcome),
+      .is_liveness = claim != NULL && claim->has_cycles && claim->kind == CLAIM_FORMULA,
       .error = outcome_has_witness(outcome) ? SEARCH_NO_ERROR : r->error.kind,
       .has_trail = r->error.trail.initial != TS_NONE,
       .length = r->error.trail.n_events,

@@ -59,7 +59,7 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
   if (claim != NULL && claim->assumes_fairness)
     s->symmetry = &stated;
   else if (l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR && !s->ignores_fairness &&
-      claim != NULL && claim->has_cycles && group->has_fair_member)
+           claim != NULL && claim->has_cycles && group->has_fair_member)
     s->symmetry = &unfair;
   else if (!l->names_symmetry && l->needs_unreached &&
            !quotient_is_exact(l->ts, group, l->budget))

@@ -114,11 +114,11 @@ static bool adopt_lasso(struct job *job, struct attempt *a, const struct sharing
   struct cycle cycle = {.excluded_by = SEARCH_UNFAIR};
   const bool is_checked =
       continuation_prepend(r, &w->trail) && continuation_adopt(a, r, w->paths.n == 0) &&
-      (a->search.fairness == SEARCH_UNFAIR || r->error.trail.n_cycle == 0 ||
+      ((a->search.fairness == SEARCH_UNFAIR && ts_assumed_fairness(product->shape) == NULL) ||
+       r->error.trail.n_cycle == 0 ||
        cycle_analyse(product, &r->error.trail, l->budget, l->arena, false, &cycle));
   const bool is_wrong =
-      r->internal_error == search_no_replay ||
-      (cycle.excluded_by != SEARCH_UNFAIR && cycle.excluded_by <= a->search.fairness);
+      r->internal_error == search_no_replay || !cycle_is_fair(&cycle, a->search.fairness);
   if (is_wrong)
     job_dispute(job, "the compiled model does not confirm a cycle");
   add_shared_stats(r, &w->stats);

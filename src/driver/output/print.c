@@ -11,6 +11,7 @@
 #include "report/result/weak_memory.h"
 #include "report/trail/steps.h"
 #include "report/trail/why.h"
+#include "ts/fairness.h"
 #include "ts/memory.h"
 
 /* Longer counterexamples are cut in the middle; `cairn trail` shows all of them. */
@@ -127,6 +128,34 @@ static void add_endless(const struct loaded *l, const struct outcome *outcome,
                   "an atomic sequence may never end here, and lets no other process move");
 }
 
+/* Adds a position to the set. False if that had it. */
+static bool settle(const struct loaded *l, struct pair_map *set, struct ts_position at) {
+  const uint64_t place = (uint64_t)at.line << 32 | at.column;
+  const bool is_new = pair_map_find(set, (uintptr_t)at.file, place) == PAIR_MAP_NONE;
+  if (is_new)
+    pair_map_add(l->arena, set, (uintptr_t)at.file, place, 0);
+  return is_new;
+}
+
+/* Warns of the marks of fairness none of whose conditions is ever enabled. `complete` is the
+ * outcome of a search that has seen all statements, or NULL. */
+static void add_idle_marks(const struct loaded *l, const struct outcome *complete,
+                           struct diag *diag) {
+  const struct ts_fairness *stated = complete == NULL ? NULL : complete->shape->fairness;
+  if (stated == NULL || complete->result->reached == NULL)
+    return;
+  struct pair_map settled = {0}; /* the positions of marks */
+  for (uint32_t a = 0; a < complete->shape->n_actions; a++) {
+    const struct ts_mover *m = complete->shape->action[a].mover;
+    for (uint32_t i = 0; i < m->n_enabled && complete->result->reached[m->statement]; i++)
+      settle(l, &settled, stated->condition[m->condition[i]].position);
+  }
+  for (uint32_t i = 0; i < stated->n_conditions; i++)
+    if (settle(l, &settled, stated->condition[i].position))
+      add_warning(l, diag, stated->condition[i].position,
+                  "this condition of fairness is never enabled");
+}
+
 /* Warns if embedded C changed memory that is not part of the state, in any compiled variant of
  * the model. Only pan needs this, whose verdict ignores such memory. */
 static void add_untracked(const struct variants *variants, struct diag *diag) {
@@ -152,7 +181,7 @@ static void add_untracked(const struct variants *variants, struct diag *diag) {
 
 /* If memory runs out, the arena jumps back here. */
 void print_warnings(const struct variants *variants, const struct loaded *searched,
-                    const struct outcome *outcome) {
+                    const struct outcome *outcome, const struct outcome *safety) {
   const struct loaded *l = variants->first.loaded;
   jmp_buf out_of_memory;
   if (setjmp(out_of_memory) == 0) {
@@ -162,6 +191,7 @@ void print_warnings(const struct variants *variants, const struct loaded *search
       add_untracked(variants, diag); /* first, since the next repeats the initial values */
     add_truncations(l, searched->ts, outcome, diag);
     add_endless(l, outcome, diag);
+    add_idle_marks(l, safety, diag);
     if (l->model != NULL && (l->model->revised & l->model->legacy.unrevised))
       diag_warning(diag, (struct span){0},
                    "the search was resumed under the rules of the version that began it, which "

@@ -7,9 +7,10 @@
 
 #include "report/outcome.h"
 
-/* Prints the warnings that the search of one variant collected about the model's source. */
+/* Prints the warnings that the search of one variant collected about the model's source.
+ * `safety` is the outcome of a search that has proved safety, or NULL. */
 void print_warnings(const struct variants *, const struct loaded *searched,
-                    const struct outcome *);
+                    const struct outcome *, const struct outcome *safety);
 /* The verdict, the counterexample, the statistics and the expectations. */
 void print_report(const struct loaded *, const struct outcome *, const struct rerun *, FILE *);
 

@@ -86,8 +86,8 @@ static const struct engine *engine_of(const struct plan *p, const struct claim *
                              : partitions > 0;
   if (name == NULL || strcmp(name, "auto") == 0)
     name = p->search.fairness != SEARCH_UNFAIR || claim_has_premises(claim) ? "scc"
-           : by_levels                                               ? "owcty"
-                                                                     : "ndfs";
+           : by_levels                                                      ? "owcty"
+                                                                            : "ndfs";
   return engine_by_name(name);
 }
 

@@ -135,9 +135,9 @@ struct stages_reductions stages_reductions(const struct plan *p, const struct pl
     found.obstacle = model_obstacle(l, is_fair);
   const bool is_stated = claim != NULL && claim->assumes_fairness;
   if (is_stated && !(found.obstacle.reductions & REDUCE_POR))
-    found.obstacle = (struct plan_obstacle){found.obstacle.reductions | REDUCE_POR,
-                                            "stated fairness", NULL,
-                                            ir_position(l->model->first_fairness)};
+    found.obstacle =
+        (struct plan_obstacle){found.obstacle.reductions | REDUCE_POR, "stated fairness", NULL,
+                               ir_position(l->model->first_fairness)};
   const unsigned off = found.obstacle.reductions | (p->mode.omits_por ? REDUCE_POR : 0u);
   /* Unless all are ruled out, the other passes consult the table themselves. */
   found.of_model &= off == REDUCE_ALL ? 0 : ~(off & REDUCE_MERGE);

@@ -118,10 +118,10 @@ uint32_t threads_partitions(const struct plan *p, const struct plan_task *task) 
   if ((is_fair || plan_has_pairs(p, task)) && (v[OPTION_THREADS].given || p->ranks != NULL) &&
       !v[OPTION_QUIET].given)
     fprintf(p->o->messages, "note: %s is checked on one thread because of %s\n",
-            plan_claim(p, task)->description, 
-            is_fair                                   ? "--fairness"
+            plan_claim(p, task)->description,
+            is_fair                                 ? "--fairness"
             : plan_claim(p, task)->assumes_fairness ? "the model's fairness"
-                                                      : "its fairness premises");
+                                                    : "its fairness premises");
   if (plan_required_partitions(p, task) > 0 || p->ranks != NULL)
     return plan_required_partitions(p, task);
   if (breaks_more(p, task, true) || plan_methods(p, task, 0).forget.chain)

@@ -69,13 +69,13 @@ static void list_conditions(const struct builder *b, const struct ir_edge *e,
   struct arena *arena = b->model->arena;
   const bool has_own = is_fair(b->instance->process->fairness);
   struct numbers list = {0};
-  bool is_unfair = false;
+  mover->is_unfair = b->instance->process->fairness != NULL && !has_own;
   for (const struct ir_marked *m = e->marked; m != NULL; m = m->outer)
     if (!is_fair(m->mark))
-      is_unfair = true;
+      mover->is_unfair = true;
     else if (b->of_mark[m->mark->index] != 0)
       *ARENA_PUSH(arena, &list) = b->of_mark[m->mark->index] - 1;
-  mover->n_enabled = list.n + (has_own && !is_unfair ? 1 : 0);
+  mover->n_enabled = list.n + (has_own && !mover->is_unfair ? 1 : 0);
   const uint32_t end = e->flags & IR_ENDS ? b->conditions.n : b->first + (has_own ? 1 : 0);
   for (uint32_t i = b->first; i < end; i++)
     *ARENA_PUSH(arena, &list) = i;

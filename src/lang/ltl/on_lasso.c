@@ -93,16 +93,33 @@ static uint32_t find_value(const struct blame *b, const struct ltl_node *f, bool
   return TS_NONE;
 }
 
+static void list_atoms(struct arena *arena, const struct ltl_node *f, bool enters_copies,
+                       struct claim_blame *blame) {
+  if (f == NULL || (f->values != NULL && !enters_copies))
+    return;
+  if (f->op == LTL_ATOM)
+    *ARENA_PUSH(arena, &blame->atoms) = f->text;
+  list_atoms(arena, f->a, enters_copies, blame);
+  list_atoms(arena, f->b, enters_copies, blame);
+}
+
 /* Descends to the operand that alone gives the formula its value at this position, as long as
  * there is one, and collects the values of the copies on the way. */
-const char *ltl_failing_values(const struct ltl_node *f, const struct claim_lasso *lasso,
-                               struct arena *arena) {
+struct claim_blame ltl_failing_values(const struct ltl_node *f, const struct claim_lasso *lasso,
+                                      struct arena *arena) {
   const struct blame b = {lasso, arena, ARENA_ARRAY(arena, lasso->n, bool)};
-  const char *text = NULL;
+  const struct ltl_node *copy = f;
+  struct claim_blame blame = {0};
   bool value = false;
   for (uint32_t at = find_value(&b, f, value, 0, true); at != TS_NONE;) {
-    if (f->values != NULL)
-      text = text == NULL ? f->values : arena_printf(arena, "%s, %s", text, f->values);
+    if (f->values != NULL) {
+      blame.values = blame.values == NULL
+                         ? f->values
+                         : arena_printf(arena, "%s, %s", blame.values, f->values);
+      list_atoms(arena, copy->a, false, &blame);
+      list_atoms(arena, copy->b, false, &blame);
+      copy = f;
+    }
     if (f->op == LTL_NOT) {
       value = !value;
       f = f->a;
@@ -117,5 +134,6 @@ const char *ltl_failing_values(const struct ltl_node *f, const struct claim_lass
       break;
     }
   }
-  return text;
+  list_atoms(arena, copy, true, &blame);
+  return blame;
 }

@@ -11,7 +11,7 @@ bool ltl_on_lasso(const struct ltl_node *, const struct claim_lasso *, struct bu
                   bool *holds);
 
 /* See struct claim_copies. */
-const char *ltl_failing_values(const struct ltl_node *, const struct claim_lasso *,
-                               struct arena *);
+struct claim_blame ltl_failing_values(const struct ltl_node *, const struct claim_lasso *,
+                                      struct arena *);
 
 #endif

@@ -10,6 +10,7 @@
 #include "report/format/json.h"
 #include "report/format/number.h"
 #include "report/outcome.h"
+#include "report/result/fairness.h"
 
 #include "ts/claim.h"
 #include "ts/product/product.h"
@@ -288,6 +289,7 @@ void outcome_print_checked(const struct outcome *run, FILE *out) {
   if (run->result == NULL || run->system == NULL || run->n_answers > 0)
     return;
   print_checked(run, out);
+  fairness_print(run, "fairness    ", out);
   outcome_print_not_checked(run, "not checked ", false, out);
 }
 

@@ -6,7 +6,9 @@
 #include "report/format/number.h"
 #include "report/format/style.h"
 #include "report/outcome.h"
+#include "report/result/fairness.h"
 #include "report/trail/cycle.h"
+#include "ts/fairness.h"
 
 #include "base/clean.h"
 #include "base/utf8.h"
@@ -93,10 +95,16 @@ static void print_proof(const struct outcome *run, const struct outcome_claim *c
 }
 
 /* The trail's name is left out if it does not fit into `room` columns. */
-static void print_violation(const struct outcome_claim *c, int room, FILE *out) {
+static void print_violation(const struct outcome *run, const struct outcome_claim *c, int room,
+                            FILE *out) {
   char text[100];
   if (c->error == SEARCH_NO_ERROR)
     snprintf(text, sizeof text, "it holds in no state");
+  else if (c->stops)
+    snprintf(text, sizeof text, "by a run that stops");
+  else if (c->excluded_by != SEARCH_UNFAIR && ts_may_state_fairness(run->shape))
+    snprintf(text, sizeof text, "by an %s run",
+             c->fairness == SEARCH_STATED ? "infinite" : "unfair");
   else if (c->excluded_by != SEARCH_UNFAIR)
     snprintf(text, sizeof text, "by an unfair run (try --fairness %s)",
              cycle_fairness_name(c->excluded_by));
@@ -151,7 +159,7 @@ static void print_detail(const struct outcome *run, const struct outcome_claim *
   else if (c->verdict != OUTCOME_VIOLATED)
     print_open(c, out);
   else if (!c->is_shown && (c->trail_file == NULL || c->trail_file != run->trail_file))
-    print_violation(c, room, out);
+    print_violation(run, c, room, out);
   else if (c->name == NULL && !run->counted_all && run->components == NULL)
     fputs("see above; the search ended at this error", out);
   else
@@ -232,6 +240,8 @@ void outcome_print_overview(const struct outcome *run, struct outcome_overview h
     print_row(&t, &run->claim[i]);
   char label[MAX_LABEL + 1];
   t.label_width = t.title_width <= MAX_LABEL ? t.title_width : narrowest;
+  snprintf(label, sizeof label, "%-*s", t.label_width, "fairness");
+  fairness_print(run, label, out);
   snprintf(label, sizeof label, "%-*s", t.label_width, not_checked);
   outcome_print_not_checked(run, label, true, out);
   print_statistics(&t);

@@ -9,6 +9,7 @@
 #include "report/result/abstracted.h"
 #include "report/result/activities.h"
 #include "report/result/expected.h"
+#include "report/result/fairness.h"
 #include "report/result/plan.h"
 #include "report/result/profile.h"
 #include "report/result/sets.h"
@@ -63,6 +64,7 @@ static void write_reasons(struct json *json, const struct outcome *run) {
   for (uint32_t i = 0; run->shape != NULL && i < ts_notes(run->shape)->n_exempt; i++)
     json_put_string(json, NULL, ts_notes(run->shape)->exempt[i]);
   json_close_array(json);
+  fairness_write(run, json);
   weak_memory_write(run, json);
   why_write_json(run->why, json);
   writers_write_json(run->why == NULL ? NULL : &run->why->writers, json);

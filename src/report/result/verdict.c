@@ -253,6 +253,8 @@ enum search_guarantee outcome_guarantee(const struct outcome *run) {
 
 enum search_fairness outcome_fairness(const struct outcome *run) {
   const struct claim *claim = run->shape == NULL ? NULL : run->shape->product_of;
+  if (run->search != NULL && claim != NULL && claim->assumes_fairness)
+    return SEARCH_STATED;
   return run->search != NULL && claim != NULL && claim->has_cycles ? run->search->fairness
                                                                    : SEARCH_UNFAIR;
 }

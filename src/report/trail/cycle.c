@@ -5,15 +5,18 @@
 #include "report/trail/waiters.h"
 #include "ts/describe/value.h"
 #include "ts/movers.h"
+#include "ts/product/product.h"
 
 #include "base/bits.h"
 #include "base/guard.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* ---- analysis ---- */
 
 struct process {
+  const struct ts_owner *owner;
   bool moves, is_exempt;
   uint32_t enabled; /* the number of states in which it is enabled */
   uint32_t counted; /* the last step counted in `enabled`, so that no state counts twice */
@@ -27,7 +30,8 @@ struct analysis {
   uint32_t cycle_start, step;
   uint8_t *state; /* before the step */
   uint32_t length;
-  uint64_t ticks; /* the ticks that are left */
+  bool has_effect; /* the step changes the model's state */
+  uint64_t ticks;  /* the ticks that are left */
   bool is_stopped;
 };
 
@@ -45,6 +49,7 @@ static int32_t spend_tick(void *context) {
 static void note_move(void *context, const struct ts_mover *mover) {
   const struct analysis *f = context;
   f->process[mover->component].moves |= !mover->is_arrival;
+  met_conditions_take(&f->cycle->conditions, mover, f->step, f->has_effect);
 }
 
 static void note_enabled(void *context, const struct ts_mover *mover) {
@@ -52,10 +57,19 @@ static void note_enabled(void *context, const struct ts_mover *mover) {
   struct process *p = &f->process[mover->component];
   if (mover->is_arrival)
     return;
-  p->is_exempt = mover->is_exempt;
+  met_conditions_enable(&f->cycle->conditions, mover, f->step);
+  p->is_exempt = mover->is_exempt || (mover->is_unfair && (p->is_exempt || p->enabled == 0));
+  p->owner = mover->owner;
   if (p->counted != f->step)
     p->enabled++;
   p->counted = f->step;
+}
+
+/* Compares the model's parts of two states of a product. */
+static bool has_changed(const struct analysis *f, const struct search_walk *walk) {
+  const size_t start = (size_t)(ts_product_system(f->state) - f->state);
+  return f->length != walk->length ||
+         memcmp(f->state + start, walk->state + start, f->length - start) != 0;
 }
 
 /* Ignores the steps before the cycle. */
@@ -70,8 +84,14 @@ static void note_step(struct analysis *f, const struct search_walk *walk) {
     f->cycle->constant &= ~propositions_changed(f->cycle->values, values);
     met_premises_note(&f->cycle->premises, f->ts, walk);
     f->cycle->is_deadlock = steps_is_deadlocked(f->ts, walk->edge, walk->state, walk->length);
+    if (ts_assumed_fairness(f->ts->shape) != NULL) {
+      f->has_effect = has_changed(f, walk);
+      f->cycle->stops = ts_product_has_stopped(f->state);
+      ts_product_undo_stop(f->state);
+    }
     movers_of_event(f->movers, f->state, f->length, walk->edge->event, note_move, f);
     f->is_stopped = !movers_of_state(f->movers, f->state, f->length, note_enabled, f);
+    met_conditions_end_step(&f->cycle->conditions, f->step);
   }
   ts_copy(f->ts->shape, f->state, walk->state, walk->length);
   f->length = walk->length;
@@ -121,6 +141,7 @@ static void list_idlers(const struct analysis *f, struct cycle_idler *idle) {
     if (!movers_is_process(shape, c))
       continue;
     const struct cycle_idler idler = {.name = instance_name(shape, c, f->state),
+                                      .owner = f->process[c].owner,
                                       .enabled = f->process[c].enabled,
                                       .is_exempt = f->process[c].is_exempt};
     if (f->process[c].moves)
@@ -171,6 +192,7 @@ bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct
                        .state = arena_alloc(arena, ts_stride(ts->shape) + 8u)};
   cycle->constant = bits_lowest(propositions_count(ts));
   cycle->premises = met_premises_list(ts, arena);
+  cycle->conditions = met_conditions_list(ts, arena);
   f.movers = movers_open(ts, budget);
   if (f.movers != NULL)
     movers_allow_stop(f.movers, spend_tick, &f);
@@ -186,10 +208,17 @@ bool cycle_analyse(const struct ts *ts, const struct search_trail *trail, struct
   return true;
 }
 
+bool cycle_is_fair(const struct cycle *cycle, enum search_fairness fairness) {
+  assert(fairness != SEARCH_STATED);
+  return (cycle->excluded_by == SEARCH_UNFAIR || cycle->excluded_by > fairness) &&
+         met_conditions_are_met(&cycle->conditions);
+}
+
 /* ---- output ---- */
 
 const char *cycle_fairness_name(enum search_fairness fairness) {
-  return fairness == SEARCH_WEAK ? "weak" : fairness == SEARCH_STRONG ? "strong" : NULL;
+  static const char *const name[] = {NULL, "weak", "strong", "stated"};
+  return name[fairness];
 }
 
 static void print_enabled(const struct cycle *cycle, uint32_t enabled, const char *subject,
@@ -237,28 +266,27 @@ static void print_idlers(const struct cycle *cycle, const struct cycle_idler *fi
   fprintf(steps->out, "%*s%s%s%s never move%s", steps_indent(steps), "",
           style_on(steps->color, STYLE_NAME), roster_text(&names).at, style_off(steps->color),
           names.n == 1 ? "s" : "");
-  if (first->enabled > 0)
+  if (first->enabled > 0 && cycle->stops)
+    fprintf(steps->out, ", although %s could", names.n == 1 ? "it" : "they");
+  else if (first->enabled > 0)
     print_enabled(cycle, first->enabled, names.n == 1 ? "it" : "they", steps->out);
   else
     fprintf(steps->out, ", and cannot: %s blocked in every state",
             names.n == 1 ? "it is" : "they are");
-  fputs(first->is_exempt ? "; --unfair permits that\n" : "\n", steps->out);
+  if (first->is_exempt)
+    fputs(steps->ts->shape->fairness != NULL ? "; 'unfair' permits that"
+                                             : "; --unfair permits that",
+          steps->out);
+  fputc('\n', steps->out);
 }
 
-static void print_fairness(const struct cycle *cycle, const struct steps *steps) {
-  const int indent = steps->number_width + 2;
-  if (cycle->excluded_by != SEARCH_UNFAIR)
-    fprintf(steps->out, "%*s%sthis run is %s%s: --fairness %s excludes it\n", indent, "",
-            style_on(steps->color, STYLE_WARN),
-            cycle->excluded_by == SEARCH_WEAK ? "unfair" : "weakly fair, but strongly unfair",
-            style_off(steps->color), cycle_fairness_name(cycle->excluded_by));
-  if (cycle->untaken.n > 0)
-    fprintf(
-        steps->out,
-        "%*shint: fairness applies to processes, not to their options. If this choice is fair "
-        "in reality, move the option to a process of its own, bound how often the others are "
-        "taken, or make its fairness a premise of the formula.\n",
-        indent, "");
+/* Its first words stand out. */
+static void print_advice(const char *advice, const struct steps *steps) {
+  const int head = advice == NULL ? 0 : (int)strcspn(advice, ":.");
+  if (advice != NULL)
+    fprintf(steps->out, "%*s%s%.*s%s%s\n", steps->number_width + 2, "",
+            style_on(steps->color, STYLE_WARN), head, advice, style_off(steps->color),
+            advice + head);
 }
 
 static void print_blocked(const struct cycle *cycle, const struct steps *steps) {
@@ -281,9 +309,13 @@ void cycle_print(const struct cycle *cycle, const struct steps *steps) {
       (cycle->constant == 0 && n_moving + cycle->n_idle + cycle->premises.n == 0))
     return;
   fprintf(steps->out, "%*sin the cycle%s:\n", indent, "",
-          cycle->is_deadlock ? ", which stays in a deadlock" : "");
+          cycle->is_deadlock ? ", which stays in a deadlock"
+          : cycle->stops     ? ", which stays where no fair step is enabled"
+                             : "");
   steps_propositions(steps, "throughout: ", cycle->values, cycle->constant);
   met_premises_print(&cycle->premises, steps);
+  if (n_moving > 0)
+    met_conditions_print(&cycle->conditions, steps);
   if (cycle->n_idle == 0 && n_moving > 0)
     fprintf(steps->out, "%*severy process moves\n", indent + 2, "");
   else if (n_moving > 0)
@@ -293,7 +325,7 @@ void cycle_print(const struct cycle *cycle, const struct steps *steps) {
     if (!cycle->idle[i].is_waiter)
       print_idlers(cycle, &cycle->idle[i], steps);
   print_untaken(cycle, steps);
-  print_fairness(cycle, steps);
+  print_advice(cycle->advice, steps);
   print_blocked(cycle, steps);
 }
 
@@ -333,6 +365,9 @@ void cycle_write_json(const struct cycle *cycle, struct json *json) {
   if (cycle->untaken.n > 0)
     write_untaken(&cycle->untaken, json);
   met_premises_write_json(&cycle->premises, json);
+  met_conditions_write_json(&cycle->conditions, json);
+  json_put_string(json, "advice", cycle->advice);
+  json_put_bool(json, "stops", cycle->stops);
   json_put_string(json, "excluded_by", cycle_fairness_name(cycle->excluded_by));
   json_close_object(json);
 }

@@ -76,7 +76,8 @@ static bool is_of_claim(const struct ts_shape *shape, const struct ts_edge *edge
 
 bool steps_is_deadlocked(const struct ts *ts, const struct ts_edge *edge, const uint8_t *state,
                          uint32_t length) {
-  if (!is_of_claim(ts->shape, edge) || edge->kind == TS_MODEL_ERROR)
+  if (!is_of_claim(ts->shape, edge) || edge->kind == TS_MODEL_ERROR ||
+      ts_product_has_stopped(state))
     return false;
   const uint8_t *system = ts_product_system(state);
   return !ts_is_valid_end(ts_product_model(ts), system, length - (uint32_t)(system - state));
@@ -84,7 +85,8 @@ bool steps_is_deadlocked(const struct ts *ts, const struct ts_edge *edge, const 
 
 const char *steps_statement(const struct ts_shape *shape, const struct ts_mover *m) {
   if (shape->product_of != NULL && m == shape->action[shape->n_actions - 1].mover)
-    return "(no process can move)";
+    return shape->product_of->assumes_fairness ? "(the run stops here)"
+                                               : "(no process can move)";
   const char *text = m->text == NULL ? "" : m->text;
   return *text == '\0' && has_statements(shape) ? VALUE_ENDED : text;
 }

@@ -490,7 +490,8 @@ static void write_texts(FILE *out, const char *word, const char *const *text, ui
 }
 
 static bool has_fairness(const struct trailfile *trail) {
-  return trail->fairness != SEARCH_UNFAIR && trail->error.trail.n_cycle > 0;
+  return (trail->fairness == SEARCH_WEAK || trail->fairness == SEARCH_STRONG) &&
+         trail->error.trail.n_cycle > 0;
 }
 
 /* The text of the line "cause", which may be in `buffer`; NULL if there is none. */

@@ -105,7 +105,7 @@ static void note_executed(struct survey *s, const struct ts_mover *m) {
 
 static void note_enabled(struct survey *s, const struct ts_mover *m) {
   const uint64_t statement = statement_of(s, m);
-  if (has(&s->left, m->component, location_of(s, m)) &&
+  if (!m->is_unfair && has(&s->left, m->component, location_of(s, m)) &&
       !has(&s->taken, m->component, statement) && !has(&s->numbers, m->component, statement) &&
       s->n_candidates < MAX_CANDIDATES) {
     pair_map_add(s->arena, &s->numbers, m->component, statement, s->n_candidates);

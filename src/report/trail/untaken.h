@@ -1,6 +1,6 @@
 /* untaken.h - the options that a process could take in the cycle of a lasso, and never does.
  *
- * Fairness applies to processes, so it does not exclude such a run.
+ * Only a mark of fairness on such an option excludes the run.
  */
 #ifndef CAIRN_REPORT_TRAIL_UNTAKEN_H
 #define CAIRN_REPORT_TRAIL_UNTAKEN_H

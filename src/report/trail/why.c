@@ -3,6 +3,7 @@
 
 #include "report/format/json.h"
 #include "report/format/style.h"
+#include "report/trail/unfairness.h"
 #include "ts/claim.h"
 
 #include <string.h>
@@ -156,13 +157,27 @@ static void close_scratch(void *context) {
   s->details = NULL;
 }
 
-/* Options are looked at only if no fairness excludes the cycle. */
+static uint64_t blamed_propositions(const struct ts *ts, const struct claim_blame *blame) {
+  uint64_t blamed = 0;
+  for (uint32_t i = 0; i < propositions_count(ts); i++)
+    for (uint32_t k = 0; k < blame->atoms.n; k++)
+      blamed |= (uint64_t)(blame->atoms.at[k] == propositions_text(ts, i)) << i;
+  return blamed;
+}
+
+/* Options are looked at only if no fairness to processes excludes the cycle, or the model
+ * states its own. */
 static bool explain_cycle(const struct ts *ts, const struct search_trail *trail,
-                          struct budget *budget, struct arena *arena, struct cycle *cycle) {
+                          const struct claim_blame *blame, struct budget *budget,
+                          struct arena *arena, struct cycle *cycle) {
   if (!cycle_analyse(ts, trail, budget, arena, true, cycle))
     return false;
-  if (cycle->excluded_by == SEARCH_UNFAIR && cycle->moving.n > 0)
+  if (blame->values != NULL)
+    cycle->constant &= blamed_propositions(ts, blame);
+  if ((cycle->excluded_by == SEARCH_UNFAIR || ts->shape->fairness != NULL) &&
+      cycle->moving.n > 0)
     cycle->untaken = untaken_find(ts, trail, cycle->constant, budget, arena);
+  cycle->advice = unfairness_advise(ts->shape, cycle, arena);
   return true;
 }
 
@@ -180,8 +195,9 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   if (error->kind != SEARCH_NO_ERROR)
     why->reordering = reordering_find(ts, &error->trail, budget, arena);
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0) {
-    why->failing = search_trail_failing(ts, &error->trail, arena);
-    return explain_cycle(ts, &error->trail, budget, arena, &why->cycle) ||
+    const struct claim_blame blame = search_trail_failing(ts, &error->trail, arena);
+    why->failing = blame.values;
+    return explain_cycle(ts, &error->trail, &blame, budget, arena, &why->cycle) ||
            why->reordering.rating != NULL || why->failing != NULL;
   }
   f.removed.capacity = MAX_REMOVED;

@@ -10,9 +10,9 @@
  * component or is disabled in some state. Enlarging a component never makes it unfair.
  *
  * Strong fairness and pairs: a state makes some goals *due*, namely the strong conditions that
- * it enables and the pairs that it triggers. Marks and weak conditions are always due. If a goal
- * is not met within the component, no state that makes it due is on a fair cycle. Those states
- * are removed, and the rest is decomposed into components again (Emerson and Lei 1987).
+ * it enables and the pairs that it triggers. Marks and weak conditions are always due. If a
+ * goal is not met within the component, no state that makes it due is on a fair cycle. Those
+ * states are removed, and the rest is decomposed into components again (Emerson and Lei 1987).
  */
 #include "search/cycles/fairness.h"
 
@@ -67,9 +67,9 @@ uint32_t fair_processes(const struct ts_shape *shape) {
 
 uint32_t fair_conditions(const struct search *s) {
   const struct ts_fairness *stated = ts_assumed_fairness(s->shape);
-  return stated != NULL                            ? stated->n_conditions
+  return stated != NULL                          ? stated->n_conditions
          : s->options->fairness != SEARCH_UNFAIR ? fair_processes(s->shape)
-                                                   : 0;
+                                                 : 0;
 }
 
 bool fair_is_simple(const struct fair *f) {
@@ -453,7 +453,8 @@ struct fair *fair_open(struct worker *w, int32_t (*tick)(void *)) {
   movers_allow_stop(f->movers, tick, w);
   for (uint32_t c = 0; c < shape->n_components; c++) {
     const uint32_t goal = f->n_marks + f->n_conditions;
-    const bool has_goal = kind != SEARCH_UNFAIR && movers_is_fair(shape, c) && goal < FAIR_GOALS;
+    const bool has_goal =
+        kind != SEARCH_UNFAIR && movers_is_fair(shape, c) && goal < FAIR_GOALS;
     f->bit[c] = has_goal ? (uint8_t)goal : NO_BIT;
     if (has_goal)
       add_condition(f, kind == SEARCH_STRONG);

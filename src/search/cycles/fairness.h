@@ -27,7 +27,8 @@ uint32_t fair_processes(const struct ts_shape *);
 /* The number of a search's conditions. */
 uint32_t fair_conditions(const struct search *);
 
-/* NULL if memory ran out. Processes beyond FAIR_GOALS get no goal, and are not treated fairly. */
+/* NULL if memory ran out. Processes beyond FAIR_GOALS get no goal, and are not treated fairly.
+ */
 struct fair *fair_open(struct worker *, int32_t (*tick)(void *worker));
 void fair_close(struct fair *);
 /* True if all goals are in the first word, and no condition is strong. */
@@ -42,7 +43,8 @@ uint64_t fair_weak_goals(const struct fair *);
 struct fair_event {
   uint64_t taken, enabled;
 };
-struct fair_event fair_event(struct fair *, const uint8_t *row, uint32_t length, struct ts_event);
+struct fair_event fair_event(struct fair *, const uint8_t *row, uint32_t length,
+                             struct ts_event);
 /* The conditions that are disabled in a state, which is cached under the number i. */
 uint64_t fair_disabled(struct fair *, uint64_t i, const uint8_t *row, uint32_t length);
 /* Returns `goals` plus the conditions that are disabled in one of the region's states

@@ -139,7 +139,8 @@ static bool step(struct probe *p, struct region_path *path) {
 /* True if the segment has all marks and meets the pairs, and each condition was taken or is
  * excused: a weak one by being disabled somewhere, a strong one by never being enabled. */
 static bool is_fair(const struct probe *p) {
-  const uint64_t excused = (fair_weak_goals(p->fair) & p->segment.disabled) | ~p->segment.enabled;
+  const uint64_t excused =
+      (fair_weak_goals(p->fair) & p->segment.disabled) | ~p->segment.enabled;
   const uint64_t marks = bits_lowest(p->ts->shape->n_marks);
   return (fair_goals(p->fair) & ~p->segment.goals & (marks | ~excused)) == 0 &&
          premises_are_met(&p->segment.pairs);

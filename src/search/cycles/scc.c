@@ -15,10 +15,10 @@
  *
  * With fairness, a root also accumulates the conditions that are taken or disabled in its
  * component (fairness.h). That costs a second expansion, so it starts only when the component
- * has all marks: its states are surveyed then, and from there on each event adds those that it takes. A
- * component with all goals has a weakly fair cycle. Whether it has a strongly fair one, or one
- * that meets the claim's pairs, is decided when it is complete, and whenever the number of
- * states has doubled. At each doubling, the components with all marks are also probed
+ * has all marks: its states are surveyed then, and from there on each event adds those that it
+ * takes. A component with all goals has a weakly fair cycle. Whether it has a strongly fair
+ * one, or one that meets the claim's pairs, is decided when it is complete, and whenever the
+ * number of states has doubled. At each doubling, the components with all marks are also probed
  * (round_robin.h).
  */
 #include "search/engine.h"

@@ -106,19 +106,19 @@ bool search_trail_cycles(const struct ts *ts, const struct search_trail *trail,
   return cycles;
 }
 
-const char *search_trail_failing(const struct ts *ts, const struct search_trail *trail,
-                                 struct arena *arena) {
+struct claim_blame search_trail_failing(const struct ts *ts, const struct search_trail *trail,
+                                        struct arena *arena) {
   const struct claim *claim = ts->shape->product_of;
   struct ts_batch rows;
   size_t bytes;
   if (claim == NULL || claim->copies == NULL)
-    return NULL;
+    return (struct claim_blame){0};
   const struct claim_whole *whole = &claim->copies->whole;
   const uint32_t n = trail->n_events;
   const size_t words = (whole->n_atoms + 63) / 64;
   uint64_t *letter = ARENA_ARRAY(arena, n * words + 1, uint64_t);
   if (!walk_open(&rows, &bytes, ts->shape, arena_budget(arena)))
-    return NULL;
+    return (struct claim_blame){0};
   read_letters(ts, whole, trail, &rows, letter);
   walk_close(&rows, bytes, arena_budget(arena));
   return claim->copies->failing(

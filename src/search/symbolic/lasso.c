@@ -135,7 +135,8 @@ static void step_into(struct walk *w, const dd *target, struct demand demand) {
   w->has_events = false;
   memcpy(w->next, w->state, bytes);
   oracle_load_row(g->oracle, w->current.at, w->current.length);
-  if (!w->pairs->is_stopped && oracle_examine(g->oracle, ORACLE_BOUNDED, visit_event, w).is_partial)
+  if (!w->pairs->is_stopped &&
+      oracle_examine(g->oracle, ORACLE_BOUNDED, visit_event, w).is_partial)
     seek_event(w);
   if (!w->has_events)
     try_event(w, (struct ts_event){g->oracle->ts->shape->n_actions, 0}, false);
@@ -311,7 +312,8 @@ static uint32_t begin_walk(struct walk *w, struct pair_sets *p, const dd *goal) 
   return initial;
 }
 
-static struct search_trail end_walk(struct walk *w, uint32_t initial, dd *goal, bool has_cycle) {
+static struct search_trail end_walk(struct walk *w, uint32_t initial, dd *goal,
+                                    bool has_cycle) {
   const uint32_t stem = has_cycle ? close_cycle(w, goal) : w->event.n;
   return (struct search_trail){initial, w->event.n, w->event.n - stem, w->event.at};
 }

@@ -37,7 +37,8 @@ bool pairs_is_strong(const struct pair_sets *p, uint32_t condition) {
 void pairs_add_disabled(struct pair_sets *p, dd *set, const dd *within, uint32_t condition) {
   assert(condition < p->n_conditions);
   for (uint32_t q = 0; q < p->n; q++)
-    set[q] = graph_union(p->graph, set[q], graph_minus(p->graph, within[q], p->enabled[condition]));
+    set[q] =
+        graph_union(p->graph, set[q], graph_minus(p->graph, within[q], p->enabled[condition]));
 }
 
 void pairs_select(struct pair_sets *p, dd *result, const dd *within, dd states) {
@@ -189,8 +190,8 @@ void pairs_explore(struct pair_sets *p) {
   const struct claim *claim = p->claim;
   const struct learner *l = g->questions->learner;
   const struct ts_shape *shape = l->stepper->shape;
-  const bool is_fair = claim->assumes_fairness ||
-                       (p->fairness != SEARCH_UNFAIR && !l->stepper->is_static);
+  const bool is_fair =
+      claim->assumes_fairness || (p->fairness != SEARCH_UNFAIR && !l->stepper->is_static);
   p->n = claim->n_states;
   p->n_conditions = is_fair ? labels_conditions(shape) : 0;
   assert(!is_fair || l->n_labels == labels_count(shape));
@@ -206,7 +207,8 @@ void pairs_explore(struct pair_sets *p) {
                                    ? g->stored
                                    : graph_union(g, p->reached[claim->initial], *g->initial);
   reach_all(p);
-  for (uint32_t i = 0; i < p->n_conditions && (claim->has_cycles || claim->assumes_fairness); i++) {
+  for (uint32_t i = 0; i < p->n_conditions && (claim->has_cycles || claim->assumes_fairness);
+       i++) {
     const uint32_t label = labels_enabling(shape, i);
     if (learned(l, learned_label(l, label, false)) != DD_EMPTY ||
         learned(l, learned_label(l, label, true)) != DD_EMPTY)
@@ -234,7 +236,8 @@ struct pair_sets pairs_stop(struct pair_sets *p, dd *stopping) {
   for (uint32_t q = 0; q < p->n; q++)
     stopped.progress->candidates[q] = quiet;
   stopped.reached = stopped.progress->reached;
-  pairs_step(&stopped, FORWARD, stopping, stopped.progress->candidates, ANY_STEP, stopped.reached);
+  pairs_step(&stopped, FORWARD, stopping, stopped.progress->candidates, ANY_STEP,
+             stopped.reached);
   reach_all(&stopped);
   return stopped;
 }

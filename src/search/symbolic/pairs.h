@@ -17,21 +17,21 @@ struct pair_sets {
   enum search_fairness fairness;
   struct product_progress *progress;
   /* Set by pairs_explore(). All sets are kept. */
-  uint32_t n;           /* states of the claim */
-  dd *enabling;         /* by edge of the claim: the states that enable it */
-  dd *failing;          /* the pairs that are errors, or whose step is one */
-  dd *reached;          /* the pairs reached from the initial one */
-  uint32_t n_conditions; /* of fairness (labels.h), or 0 */
-  dd *enabled;          /* by condition: the states that enable it */
-  dd *premise;          /* see pairs_premise() */
-  bool is_stopped;      /* see pairs_stop() */
+  uint32_t n;                    /* states of the claim */
+  dd *enabling;                  /* by edge of the claim: the states that enable it */
+  dd *failing;                   /* the pairs that are errors, or whose step is one */
+  dd *reached;                   /* the pairs reached from the initial one */
+  uint32_t n_conditions;         /* of fairness (labels.h), or 0 */
+  dd *enabled;                   /* by condition: the states that enable it */
+  dd *premise;                   /* see pairs_premise() */
+  bool is_stopped;               /* see pairs_stop() */
   dd *looping, *merged, *faulty; /* private */
 };
 
 struct demand { /* what a step must satisfy */
   uint64_t marks;
-  uint32_t condition;   /* one that it takes, or TS_NONE */
-  bool skips_loops; /* the claim must change its state */
+  uint32_t condition; /* one that it takes, or TS_NONE */
+  bool skips_loops;   /* the claim must change its state */
 };
 
 #define ANY_STEP ((struct demand){0, TS_NONE, false})

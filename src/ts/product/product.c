@@ -44,6 +44,10 @@ bool ts_product_has_stopped(const uint8_t *state) {
   return (state[STOPPED_BYTE] & STOPPED_BIT) != 0;
 }
 
+void ts_product_undo_stop(uint8_t *state) {
+  state[STOPPED_BYTE] &= (uint8_t)~STOPPED_BIT;
+}
+
 const uint8_t *ts_product_system(const uint8_t *state) {
   return state + PRODUCT_BYTES;
 }

@@ -44,6 +44,8 @@ const uint8_t *ts_product_system(const uint8_t *state);
 
 /* True if the run has stopped, although the system could go on. */
 bool ts_product_has_stopped(const uint8_t *state);
+/* Lets it go on, so that the state shows which events the system has. */
+void ts_product_undo_stop(uint8_t *state);
 
 /* The system of a product. */
 const struct ts *ts_product_model(const struct ts *product);

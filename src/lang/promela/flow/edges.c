@@ -74,8 +74,8 @@ static void postpone_else(struct flow *f, struct flow_edge *edge, uint32_t from,
 }
 
 /* Appends the first step of each option, descending into nested choices and blocks. */
-static void add_options(struct flow *f, struct flow_edges *list,
-                        const struct flow_node *choice, const struct ir_marked *outer) {
+static void add_options(struct flow *f, struct flow_edges *list, const struct flow_node *choice,
+                        const struct ir_marked *outer) {
   uint32_t own_else = UINT32_MAX;
   for (uint32_t i = 0; i < choice->parts.n; i++) {
     const struct flow_node *option = flow_start(choice->parts.at[i]);

@@ -103,7 +103,8 @@ enum promela_stmt_kind {
 /* A list of statements. Only that of a generated block can be empty. */
 struct promela_sequence {
   struct span span;
-  const struct ir_fairness *fairness; /* the mark of an option, which others may share; or NULL */
+  const struct ir_fairness
+      *fairness; /* the mark of an option, which others may share; or NULL */
   struct promela_stmt **at;
   uint32_t n, capacity;
 };

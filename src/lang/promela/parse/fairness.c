@@ -28,10 +28,9 @@ bool promela_at_marked_option(struct promela_parser *p) {
   const struct promela_token *next = promela_peek(p);
   if (name->binding != NULL || promela_other_meaning(name) != NULL)
     return false;
-  return next->implied ||
-         (next->kind != PROMELA_T_COLON && next->kind != PROMELA_T_SEMICOLON &&
-          next->kind != PROMELA_T_ARROW && next->kind != PROMELA_T_LBRACKET &&
-          next->kind != PROMELA_T_AT && next->kind != PROMELA_T_ASSIGN);
+  return next->implied || (next->kind != PROMELA_T_COLON && next->kind != PROMELA_T_SEMICOLON &&
+                           next->kind != PROMELA_T_ARROW && next->kind != PROMELA_T_LBRACKET &&
+                           next->kind != PROMELA_T_AT && next->kind != PROMELA_T_ASSIGN);
 }
 
 static void take_word(struct promela_parser *p) {

@@ -286,7 +286,8 @@ static bool parse_members(struct promela_parser *p, const struct promela_copy *c
   return true;
 }
 
-/* Parses the remaining prefixes and the sequence. `copy` is that of the last binder, or NULL. */
+/* Parses the remaining prefixes and the sequence. `copy` is that of the last binder, or NULL.
+ */
 static bool parse_rest(struct promela_parser *p, const struct promela_copy *copy,
                        struct family family) {
   if (promela_at_marked_option(p)) {

@@ -121,30 +121,19 @@ static bool parse_active(struct promela_parser *p, uint32_t *n) {
   return true;
 }
 
-/* [mark]. It leaves the parser at `proctype`, unless it returns false. */
-static bool parse_head_mark(struct promela_parser *p, const struct ir_fairness **mark) {
-  if (promela_at_marked_proctype(p) && (*mark = promela_parse_fairness(p)) == NULL)
-    return false;
-  if (promela_at(p, PROMELA_T_PROCTYPE) || promela_at(p, PROMELA_T_D_PROCTYPE))
-    return true;
-  if (*mark == NULL)
-    return promela_unexpected(p, "'proctype'");
-  if (promela_error(p, p->token.position, "a mark of fairness stands directly before 'proctype'"))
-    promela_hint(p, promela_at(p, PROMELA_T_INIT)
-                        ? "write init as: active fair proctype main()"
-                        : "write it as in: active [2] fair proctype P()");
-  return promela_stop(p);
-}
-
 /* proctype: [active …] [mark] (proctype | D_proctype) NAME ( parameters )
  *           [priority …] [provided …] body */
-static void parse_proctype(struct promela_parser *p) {
+static void parse_proctype(struct promela_parser *p, const struct ir_fairness *mark) {
   uint32_t n_active = 0;
-  const struct ir_fairness *mark = NULL;
-  if ((promela_at(p, PROMELA_T_ACTIVE) && !parse_active(p, &n_active)) ||
-      !parse_head_mark(p, &mark))
+  if (promela_at(p, PROMELA_T_ACTIVE) &&
+      (!parse_active(p, &n_active) ||
+       (promela_at_marked_proctype(p) && (mark = promela_parse_fairness(p)) == NULL)))
     return;
   const bool deterministic = promela_at(p, PROMELA_T_D_PROCTYPE);
+  if (!deterministic && !promela_at(p, PROMELA_T_PROCTYPE)) {
+    promela_unexpected(p, "'proctype'");
+    return;
+  }
   promela_advance(p);
   struct promela_position position;
   struct promela_name *name = promela_new_name(p, "the name of a proctype", &position);
@@ -182,8 +171,8 @@ static bool check_unique(struct promela_parser *p, enum promela_process_kind kin
   return false;
 }
 
-/* init: init [priority number] body */
-static void parse_init(struct promela_parser *p) {
+/* init: [mark] init [priority number] body */
+static void parse_init(struct promela_parser *p, const struct ir_fairness *mark) {
   const struct promela_proctype *other = find_unit(p, PROMELA_INIT);
   if (other != NULL) {
     diag_warning(p->diag, p->token.position.span, "the model has another init: both run");
@@ -191,11 +180,23 @@ static void parse_init(struct promela_parser *p) {
   }
   struct promela_proctype *proctype = new_proctype(p, PROMELA_INIT, ":init:");
   proctype->n_active = 1;
+  proctype->fairness = mark;
   enter_proctype(p, proctype);
   promela_advance(p);
   if (parse_priority(p))
     parse_body(p);
   leave_proctype(p);
+}
+
+static void parse_marked(struct promela_parser *p) {
+  const struct ir_fairness *mark = promela_parse_fairness(p);
+  if (mark != NULL && promela_at(p, PROMELA_T_ACTIVE)) {
+    if (promela_error(p, p->token.position, "a mark of fairness comes after 'active'"))
+      promela_hint(p, "write it as in: active [2] fair proctype P()");
+    promela_stop(p);
+  } else if (mark != NULL) {
+    (promela_at(p, PROMELA_T_INIT) ? parse_init : parse_proctype)(p, mark);
+  }
 }
 
 /* initially: initially body */
@@ -387,10 +388,10 @@ static void parse_unit(struct promela_parser *p) {
   case PROMELA_T_ACTIVE:
   case PROMELA_T_PROCTYPE:
   case PROMELA_T_D_PROCTYPE:
-    parse_proctype(p);
+    parse_proctype(p, NULL);
     break;
   case PROMELA_T_INIT:
-    parse_init(p);
+    parse_init(p, NULL);
     break;
   case PROMELA_T_NEVER:
     parse_never(p);
@@ -428,7 +429,7 @@ static void parse_unit(struct promela_parser *p) {
     else if (promela_at_word(p, "initially"))
       parse_initially(p);
     else if (promela_at_marked_proctype(p))
-      parse_proctype(p);
+      parse_marked(p);
     else
       promela_unexpected(p, "a proctype, init, a declaration or another part of a model");
   }

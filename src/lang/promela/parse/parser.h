@@ -489,7 +489,8 @@ void promela_open_option(struct promela_parser *, struct promela_sequence *);
 /* True at a mark in front of a unit, and at the start of an option. */
 bool promela_at_marked_proctype(struct promela_parser *);
 bool promela_at_marked_option(struct promela_parser *);
-/* Both return NULL after an error. `earlier` is the mark that the option has so far, or NULL. */
+/* Both return NULL after an error. `earlier` is the mark that the option has so far, or NULL.
+ */
 struct ir_fairness *promela_parse_fairness(struct promela_parser *);
 const struct ir_fairness *promela_parse_option_mark(struct promela_parser *,
                                                     const struct ir_fairness *earlier);
