@@ -140,6 +140,7 @@ void ir_add_monitor(struct ir_model *, const struct ts_monitor *);
 /* Adds an atomic proposition and returns its number. The atoms of one claim must be added
  * consecutively. */
 uint32_t ir_add_atom(struct ir_model *, const char *text, struct span, struct ir_expr *);
+bool ir_has_step_atoms(const struct ir_model *);
 /* Appends a variable to those of a process, or to the globals if that is NULL. */
 void ir_add_variable(struct ir_model *, struct ir_variable *, struct ir_process *);
 

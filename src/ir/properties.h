@@ -11,6 +11,7 @@ struct ir_property {
   struct span span;
   const char *text;
   bool is_assertion; /* else an invariant of the command line */
+  bool is_of_steps;  /* the atom of a claim with `is_of_steps` */
   struct ir_expr *condition;
 };
 

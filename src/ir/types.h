@@ -119,6 +119,8 @@ struct ir_channel {
  *   C_EXPR        fragment           the value of embedded C (embedded.h)
  *   EXCLUSIVE     exclusion, a       the channel number a; a model error if another process
  *                                    has an `xr` or `xs` claim on this use
+ *   OLD           a                  only in an atom with `is_of_steps`, and never nested: the
+ *                                    value of a before the step. In a single state, that of a
  */
 enum ir_expr_kind {
   IR_CONST,
@@ -152,6 +154,7 @@ enum ir_expr_kind {
   IR_DROP,
   IR_C_EXPR,
   IR_EXCLUSIVE,
+  IR_OLD,
   IR_EXPR_KINDS
 };
 
@@ -180,12 +183,13 @@ enum ir_term {
 struct ir_expr {
   enum ir_expr_kind kind : 16;
   enum ir_term term : 4;
-  bool is_argument : 1; /* it is an inline's argument, so enclosing spans do not show it */
-  bool is_in_macro : 1; /* its span may be that of a whole macro call, or of a whole struct */
-  bool is_restored : 1; /* `a ^ b` that stands for the constant variable a (opt/slice.c) */
-  bool is_load : 1;     /* a COND that stands for the variable or element c (weak/weak.h) */
-  bool is_capacity : 1; /* a CHECKED that fails when a store buffer is full */
-  bool is_form : 1;     /* it stands for a quantifier or definition (forms.h) */
+  bool is_argument : 1;  /* it is an inline's argument, so enclosing spans do not show it */
+  bool is_in_macro : 1;  /* its span may be that of a whole macro call, or of a whole struct */
+  bool is_restored : 1;  /* `a ^ b` that stands for the constant variable a (opt/slice.c) */
+  bool is_load : 1;      /* a COND that stands for the variable or element c (weak/weak.h) */
+  bool is_capacity : 1;  /* a CHECKED that fails when a store buffer is full */
+  bool is_form : 1;      /* it stands for a quantifier or definition (forms.h) */
+  bool is_unchanged : 1; /* an EQ whose b is the OLD of a copy of a */
   union {
     int32_t value;
     uint32_t location;

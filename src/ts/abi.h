@@ -7,7 +7,7 @@
 #ifndef CAIRN_TS_ABI_H
 #define CAIRN_TS_ABI_H
 
-#define TS_ABI 21u /* incremented whenever a declaration or contract here changes */
+#define TS_ABI 22u /* incremented whenever a declaration or contract here changes */
 
 #ifdef CAIRN_GENERATED
 typedef signed char int8_t;
@@ -73,6 +73,7 @@ struct ts_batch {
   void *context;
   uint32_t joins; /* for the self-check: nonzero if paths are to be joined in this call */
   uint32_t defers_removals; /* for the audit: nonzero if a removal has no priority */
+  uint32_t keeps_names;     /* nonzero if a quotient is not to rename the successors */
   struct ts_effort *effort; /* NULL, or counters to add to */
 };
 
@@ -252,6 +253,12 @@ struct ts_code {
    * whole row, in which the action's process is at the action's target. Returns 0, or TS_NONE
    * if there are too many or found() asked to stop. NULL if listing is not compiled. */
   uint32_t (*list_compiled)(const uint8_t *state, uint32_t action, const struct ts_lister *);
+
+  /* Nonzero if the step from one state to another satisfies shape->atom[atom], which must be
+   * that of a claim with `is_of_steps`. letter() gives its value for two equal states. Sets
+   * *fault as letter() does. NULL if there is no such claim. */
+  int32_t (*allows)(const struct ts *, const uint8_t *before, const uint8_t *after,
+                    uint32_t atom, uint32_t *fault);
 };
 
 #define TS_NONE 0xFFFFFFFFu

@@ -122,6 +122,10 @@ struct claim {
   /* Finite runs of the system are ignored. Otherwise their last state repeats forever (the
    * stutter extension). */
   bool ignores_finite_runs;
+  /* It is the claim of `[] p`, where p is its only atom and compares two states. Its letter
+   * says whether p holds for standing still. An event that violates p leads to an error state
+   * too. */
+  bool is_of_steps;
   bool stutter_invariant; /* repeating a letter never affects acceptance */
   /* If the claim may count steps: a claim with the same atoms that accepts each run which
    * differs from an accepted one only in repeated letters; or NULL. A reduced search that finds

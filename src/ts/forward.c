@@ -39,6 +39,12 @@ static uint64_t forward_letter(const struct ts *ts, const uint8_t *state, uint32
   return ts_code(inner)->letter(inner, state, length, first, n, fault);
 }
 
+static int32_t forward_allows(const struct ts *ts, const uint8_t *before, const uint8_t *after,
+                              uint32_t atom, uint32_t *fault) {
+  const struct ts *inner = inner_of(ts);
+  return ts_code(inner)->allows(inner, before, after, atom, fault);
+}
+
 static uint32_t forward_change(const struct ts *ts, uint8_t *state, uint32_t length,
                                uint32_t which) {
   const struct ts *inner = inner_of(ts);
@@ -92,6 +98,7 @@ void forward_open(struct forward *f, const struct ts *inner) {
   f->code.ends = code->ends == NULL ? NULL : forward_ends;
   f->code.measure = code->measure == NULL ? NULL : forward_measure;
   f->code.letter = code->letter == NULL ? NULL : forward_letter;
+  f->code.allows = code->allows == NULL ? NULL : forward_allows;
   f->code.change = code->change == NULL ? NULL : forward_change;
   f->code.marks = code->marks == NULL ? NULL : forward_marks;
   f->code.undo = code->undo == NULL ? NULL : forward_undo;

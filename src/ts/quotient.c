@@ -36,20 +36,25 @@ static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
 /* Finding a representative takes about as long as this many iterations of a loop. */
 enum { RENAMING_EFFORT = 16 };
 
+void quotient_rename(const struct ts_group *group, struct ts_batch *out, uint32_t first) {
+  for (uint32_t i = first; i < out->n; i++) {
+    struct ts_edge *edge = &out->edge[i];
+    if (edge->kind != TS_MODEL_ERROR)
+      edge->changed |=
+          symmetry_represent(group, out->rows + i * out->stride, edge->length, NULL);
+  }
+  if (out->effort != NULL)
+    out->effort->iterations += (uint64_t)RENAMING_EFFORT * (out->n - first);
+}
+
 static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                           struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
   const struct quotient *q = forward_of(ts);
   const struct ts *inner = q->forward.inner;
   const uint32_t first = out->n;
   const int32_t status = ts_code(inner)->successors(inner, state, length, cursor, skip, out);
-  for (uint32_t i = first; i < out->n && status != TS_STOPPED; i++) {
-    struct ts_edge *edge = &out->edge[i];
-    if (edge->kind != TS_MODEL_ERROR)
-      edge->changed |=
-          symmetry_represent(q->group, out->rows + i * out->stride, edge->length, NULL);
-  }
-  if (out->effort != NULL)
-    out->effort->iterations += (uint64_t)RENAMING_EFFORT * (out->n - first);
+  if (status != TS_STOPPED && !out->keeps_names)
+    quotient_rename(q->group, out, first);
   return status;
 }
 

@@ -163,6 +163,8 @@ struct ts_symmetry {
   /* NULL, or by claim: the group of safety maps this formula `[] p` to another one, and so only
    * preserves their conjunction. All formulas then have groups of their own. */
   const bool *is_exchanged;
+  /* The group of safety need not preserve the properties of steps, which have their own. */
+  bool parts_steps;
   /* By process number, if the model has been changed to keep ended processes; otherwise NULL.
    * `live` then counts the processes, and they are kept while there are at least keeps_from. */
   const struct ts_removals *removals;

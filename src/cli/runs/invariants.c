@@ -8,7 +8,7 @@
 
 /* True if the claim is violated exactly where invariant_wait() finds no edge. */
 static bool is_invariant(const struct ts_shape *shape, const struct claim *claim) {
-  return invariant_is(shape, claim) && invariant_is_complete(claim);
+  return !claim->is_of_steps && invariant_is(shape, claim) && invariant_is_complete(claim);
 }
 
 static bool refuse(struct loaded *l, const char *claim) {

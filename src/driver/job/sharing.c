@@ -190,6 +190,19 @@ static uint64_t find_exchanged(const struct attempt *a, struct riders *r) {
   return bits_count(r->exchanged) == n ? 0 : r->exchanged;
 }
 
+/* The riders that cannot share a renaming search, since they or their carrier are properties of
+ * steps with a group of their own. */
+static uint64_t find_parted(const struct attempt *a, const struct riders *r) {
+  const struct ts_shape *shape = a->system.base->shape;
+  uint64_t parted = 0;
+  if (shape->renamings == NULL || !a->variant->loaded->ts->shape->symmetry->parts_steps)
+    return 0;
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    if ((r->all >> i & 1) && r->claim[i]->is_of_steps)
+      parted |= UINT64_C(1) << i;
+  return shape->product_of != NULL && shape->product_of->is_of_steps ? r->all : parted;
+}
+
 bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
                     uint64_t watched) {
   const struct loaded *l = a->variant->loaded;
@@ -207,7 +220,7 @@ bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
   r->model = l->ts;
   r->is_of_product = a->system.product != NULL;
   r->tasks = tasks;
-  const uint64_t lost = find_exchanged(a, r);
+  const uint64_t lost = find_exchanged(a, r) | find_parted(a, r);
   set_alone(tasks, carrier, lost);
   r->observer = (struct search_observer){.watched = watched & r->all & ~lost,
                                          .test = find_refuted,

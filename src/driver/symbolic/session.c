@@ -212,8 +212,8 @@ static bool can_check(const struct ts_shape *shape, const struct claim *claim) {
   if (sets_is_invariant(shape, claim))
     return true;
   const bool has_transient_states = claim->first_transient != 0;
-  return claim->goal == NULL && claim->too_large == NULL && !has_transient_states &&
-         !has_variables(shape, claim);
+  return claim->goal == NULL && !claim->is_of_steps && claim->too_large == NULL &&
+         !has_transient_states && !has_variables(shape, claim);
 }
 
 /* True if an explicit search has ended the task for lack of memory, without an error. */

@@ -6,7 +6,7 @@
 #include "ir/step/interpreter.h"
 
 struct reader {
-  struct stepper_path path;
+  struct stepper_path path, old;
   struct interpreter in;
   const struct evaluation *e;
   bool has_unknown;
@@ -20,24 +20,34 @@ static void note_read(const struct evaluation *e, uint32_t slot) {
     ts_reads_add(e->reads, slot, 0);
 }
 
-static int32_t read_cell(struct stepper_path *path, uint32_t cell) {
-  struct reader *r = (struct reader *)path;
+static int32_t read_in(struct reader *r, const uint8_t *state, uint32_t cell) {
   if (cell >= r->e->shape->n_slots)
     return 0;
   r->has_unknown |= r->e->is_unknown != NULL && r->e->is_unknown[cell];
   if (r->e->reads != NULL && !r->has_unknown)
     note_read(r->e, cell);
-  return stepper_cell(r->e->shape, cell, r->e->state);
+  return stepper_cell(r->e->shape, cell, state);
+}
+
+static int32_t read_cell(struct stepper_path *path, uint32_t cell) {
+  struct reader *r = (struct reader *)path;
+  return read_in(r, r->e->state, cell);
+}
+
+static int32_t read_old(struct stepper_path *path, uint32_t cell) {
+  struct reader *r = (struct reader *)(void *)((char *)path - offsetof(struct reader, old));
+  return read_in(r, r->e->old, cell);
 }
 
 static bool is_at_least(struct stepper_path *path, uint32_t cell, int64_t bound) {
-  return read_cell(path, cell) >= bound;
+  return path->read(path, cell) >= bound;
 }
 
 static struct interpreter *open_reader(struct reader *r, const struct evaluation *e) {
   const struct step_model *m = (const struct step_model *)e->stepper;
   *r = (struct reader){.path = {.read = read_cell, .is_at_least = is_at_least},
-                       .in = {.m = m, .path = &r->path},
+                       .old = {.read = read_old, .is_at_least = is_at_least},
+                       .in = {.m = m, .path = &r->path, .old = e->old != NULL ? &r->old : NULL},
                        .e = e};
   if (e->instance != NULL)
     r->in.self =

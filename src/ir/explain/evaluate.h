@@ -15,6 +15,7 @@ struct evaluation {
   const struct ts_shape *shape;
   const struct ts_stepper *stepper;
   const uint8_t *state;
+  const uint8_t *old;                 /* the state before a step, for IR_OLD; NULL: `state` */
   const bool *is_unknown;             /* by slot: the state does not hold its value; or NULL */
   const struct ir_instance *instance; /* the evaluating instance; NULL if there is none */
   uint32_t self;                      /* its process number */
@@ -24,6 +25,13 @@ struct evaluation {
 
 /* The result is unknown if evaluation is a model error, or needs more than the state. */
 struct ir_value evaluate(const struct evaluation *, const struct ir_expr *);
+
+/* The context of the operand of an IR_OLD. */
+static inline struct evaluation evaluation_before(const struct evaluation *e) {
+  struct evaluation before = *e;
+  before.state = e->old != NULL ? e->old : e->state;
+  return before;
+}
 
 /* The innermost subexpression whose evaluation is a model error, or NULL. Operands that
  * short-circuit evaluation skips are not examined. */

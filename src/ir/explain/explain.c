@@ -263,6 +263,18 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
   return *values == '\0' ? NULL : values;
 }
 
+static const char *step(const struct ts_explain *x, uint32_t atom,
+                        const uint8_t *const state[2], struct arena *arena,
+                        struct ts_reads *out) {
+  struct evaluation e = evaluation_of(x, state[1]);
+  const struct ir_expr *condition = e.model->atoms.at[atom].condition;
+  e.old = state[0];
+  const char *failure = reason_failure(arena, &e, condition);
+  e.reads = out;
+  const char *values = reason_named_values(arena, &e, condition, "=");
+  return failure != NULL ? failure : *values == '\0' ? NULL : values;
+}
+
 static bool event(const struct ts_explain *x, const uint8_t *before,
                   const struct ts_event_prefix *steps, const struct ts_observer *observer,
                   struct budget *budget) {
@@ -346,6 +358,7 @@ void ir_explain(const struct ir_model *m, const struct ir_actions *actions,
                                  .waiters = waiters,
                                  .property = property,
                                  .reads = reads,
+                                 .step = step,
                                  .fault = failing_values,
                                  .event = event,
                                  .counters = growth_find_counters,

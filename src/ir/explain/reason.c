@@ -43,6 +43,7 @@ struct value_list {
   const struct evaluation *e;
   const char *verb; /* as in reason_named_values(); NULL for reason_values() */
   bool is_in_index; /* the terms being added only select an element */
+  bool is_old;      /* they are below an IR_OLD */
   const char *text;
   const char *separator; /* before the next entry, unless the text is empty; NULL: a comma */
   uint32_t n, n_forms;
@@ -115,6 +116,10 @@ const char *reason_name(struct arena *arena, const struct evaluation *e,
   return arena_printf(arena, "%s", value_local_name(scope, value_plain_name(scope, name).at));
 }
 
+static const char *dated(const struct value_list *v, const char *name) {
+  return v->is_old ? arena_printf(v->arena, "old(%s)", name) : name;
+}
+
 /* For people, the name of an element shows the _pid in its index, and "c is c" says nothing. */
 static void add_value(struct value_list *v, const struct ir_expr *x) {
   const struct ir_value value = evaluate(v->e, x);
@@ -126,6 +131,7 @@ static void add_value(struct value_list *v, const struct ir_expr *x) {
   const char *shown = reason_value(v->arena, v->e, x, value.value);
   if (is_for_people && strcmp(name, shown) == 0)
     return;
+  name = dated(v, name);
   for (uint32_t i = 0; i < v->n; i++)
     if (strcmp(v->name[i], name) == 0)
       return;
@@ -161,17 +167,30 @@ static void add_operands(struct value_list *v, const struct ir_expr *x) {
   }
 }
 
-static void add_plain(struct value_list *v, const struct ir_expr *x) {
-  if (is_named(x))
-    add_value(v, x);
-  add_operands(v, x);
-}
-
 /* Evaluates without noting what is read. */
 static struct ir_value peek(const struct value_list *v, const struct ir_expr *x) {
   struct evaluation e = *v->e;
   e.reads = NULL;
   return evaluate(&e, x);
+}
+
+static void add_old(struct value_list *v, const struct ir_expr *x) {
+  const struct evaluation *now = v->e, before = evaluation_before(now);
+  v->e = &before;
+  v->is_old = true;
+  add_values(v, x->a);
+  v->is_old = false;
+  v->e = now;
+}
+
+/* Of what `unchanged` compares, only the values that differ are listed. */
+static void add_plain(struct value_list *v, const struct ir_expr *x) {
+  if (is_named(x))
+    add_value(v, x);
+  if (x->kind == IR_OLD)
+    add_old(v, x);
+  else if (!x->is_unchanged || peek(v, x).value == 0)
+    add_operands(v, x);
 }
 
 static void add_form(struct value_list *, const struct ir_form *);
@@ -191,7 +210,8 @@ static bool add_copies(struct value_list *v, const struct ir_form *form) {
     is_found = true;
     if (v->n_forms++ < REASON_FORMS) {
       v->separator = v->separator != NULL ? v->separator : "; ";
-      add_entry(v, arena_printf(v->arena, "%s for %s", verb[form->kind], copy->text));
+      add_entry(v, arena_printf(v->arena, "%s%s for %s", verb[form->kind],
+                                v->is_old ? " before the step" : "", copy->text));
       v->separator = ": ";
     }
     add_form(v, copy);
@@ -203,7 +223,7 @@ static bool add_copies(struct value_list *v, const struct ir_form *form) {
 static void add_call(struct value_list *v, const struct ir_form *form) {
   const struct ir_value value = peek(v, form->value);
   const struct ir_range range = ir_range(form->value);
-  const char *entry = arena_printf(v->arena, "%s is %s", form->text,
+  const char *entry = arena_printf(v->arena, "%s is %s", dated(v, form->text),
                                    range.low < 0 || range.high > 1
                                        ? reason_value(v->arena, v->e, form->value, value.value)
                                    : value.value != 0 ? "true"
@@ -370,11 +390,8 @@ static const char *number_of(struct arena *arena, const struct evaluation *e,
   return arena_printf(arena, "%d", (int)evaluate(e, x).value);
 }
 
-const char *reason_failure(struct arena *arena, const struct evaluation *e,
-                           const struct ir_expr *x) {
-  const struct ir_expr *failing = evaluate_failing(e, x);
-  if (failing == NULL)
-    return NULL;
+static const char *failure_of(struct arena *arena, const struct evaluation *e,
+                              const struct ir_expr *failing) {
   if (failing->kind == IR_FOREIGN || failing->kind == IR_NUMBER)
     return no_process(arena, e, failing);
   if (failing->kind == IR_LENGTH || failing->kind == IR_FREE_SPACE)
@@ -394,4 +411,28 @@ const char *reason_failure(struct arena *arena, const struct evaluation *e,
   const char *sign = ir_operators[failing->kind].spelling;
   return arena_printf(arena, "%s is %s %s %s", reason_text(arena, e, failing),
                       number_of(arena, e, failing->a), sign, number_of(arena, e, failing->b));
+}
+
+static bool is_same_node(const struct ir_expr *x, const void *node) {
+  const struct ir_operation *o = ir_polled(x);
+  bool is_found = x == node || (o != NULL && ir_any_subexpr(o->channel, is_same_node, node));
+  for (uint32_t i = 0; o != NULL && i < o->n_values; i++)
+    is_found |= ir_any_subexpr(o->value[i], is_same_node, node);
+  return is_found;
+}
+
+static bool is_old_around(const struct ir_expr *x, const void *node) {
+  return x->kind == IR_OLD && ir_any_subexpr(x->a, is_same_node, node);
+}
+
+const char *reason_failure(struct arena *arena, const struct evaluation *e,
+                           const struct ir_expr *x) {
+  const struct ir_expr *failing = evaluate_failing(e, x);
+  if (failing == NULL)
+    return NULL;
+  if (e->old == NULL || !ir_any_subexpr(x, is_old_around, failing))
+    return failure_of(arena, e, failing);
+  const struct evaluation before = evaluation_before(e);
+  const char *text = failure_of(arena, &before, failing);
+  return text == NULL ? NULL : arena_printf(arena, "%s before the step", text);
 }

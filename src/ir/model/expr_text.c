@@ -216,6 +216,7 @@ static bool put_promela(struct writer *w, const struct ir_expr *e) {
       [IR_PRIORITY] = "_priority", [IR_TIMEOUT] = "timeout", [IR_STUCK] = "timeout",
       [IR_NONPROGRESS] = "np_",    [IR_DROP] = "_"};
   static const char *const function[IR_EXPR_KINDS] = {[IR_MATCH] = "eval",
+                                                      [IR_OLD] = "old",
                                                       [IR_ENABLED] = "enabled",
                                                       [IR_PC_VALUE] = "pc_value",
                                                       [IR_PRIORITY] = "get_priority"};
@@ -252,14 +253,28 @@ static bool put_promela(struct writer *w, const struct ir_expr *e) {
 
 /* Prints a Promela-only kind: its source text if there is any, or else a descriptive name. */
 static void put_special(struct writer *w, const struct ir_expr *e) {
-  static const char *const name[] = {
-      [IR_LIVE] = "processes",    [IR_LAST] = "last",         [IR_PC_VALUE] = "place",
-      [IR_ENABLED] = "enabled",   [IR_STUCK] = "stuck",       [IR_NONPROGRESS] = "np",
-      [IR_ACCEPTED] = "accepted", [IR_PRIORITY] = "priority", [IR_LENGTH] = "len",
-      [IR_FREE_SPACE] = "room",   [IR_POLL] = "poll",         [IR_ELSE] = "else",
-      [IR_TIMEOUT] = "timeout",   [IR_SELF] = "self",         [IR_DROP] = "_",
-      [IR_CHECKED] = "",          [IR_MATCH] = "eval",        [IR_LOCATED] = "at",
-      [IR_FOREIGN] = "of",        [IR_NUMBER] = "number",     [IR_ALIVE] = "alive"};
+  static const char *const name[] = {[IR_LIVE] = "processes",
+                                     [IR_LAST] = "last",
+                                     [IR_PC_VALUE] = "place",
+                                     [IR_ENABLED] = "enabled",
+                                     [IR_STUCK] = "stuck",
+                                     [IR_NONPROGRESS] = "np",
+                                     [IR_ACCEPTED] = "accepted",
+                                     [IR_PRIORITY] = "priority",
+                                     [IR_LENGTH] = "len",
+                                     [IR_FREE_SPACE] = "room",
+                                     [IR_POLL] = "poll",
+                                     [IR_ELSE] = "else",
+                                     [IR_TIMEOUT] = "timeout",
+                                     [IR_SELF] = "self",
+                                     [IR_DROP] = "_",
+                                     [IR_CHECKED] = "",
+                                     [IR_MATCH] = "eval",
+                                     [IR_LOCATED] = "at",
+                                     [IR_FOREIGN] = "of",
+                                     [IR_NUMBER] = "number",
+                                     [IR_ALIVE] = "alive",
+                                     [IR_OLD] = "old"};
   if (e->span.source)
     put(w, source_squeeze(w->arena, e->span, TEXT_MAX / 4));
   else if (e->kind == IR_CHECKED || e->kind == IR_EXCLUSIVE)

@@ -118,6 +118,7 @@ static void check_node(void *inspection, struct ir_expr *e) {
   case IR_FREE_SPACE:
   case IR_MATCH:
   case IR_EXCLUSIVE:
+  case IR_OLD:
     require(in, e->a != NULL, "a special expression has its operand");
     break;
   default:

@@ -30,6 +30,13 @@ uint32_t ir_add_atom(struct ir_model *m, const char *text, struct span span,
   return m->atoms.n - 1;
 }
 
+bool ir_has_step_atoms(const struct ir_model *m) {
+  for (uint32_t i = 0; i < m->atoms.n; i++)
+    if (m->atoms.at[i].is_of_steps)
+      return true;
+  return false;
+}
+
 /* The claim has one state and two self-loops. The first is taken if the condition holds, and
  * carries the acceptance mark; the second is taken otherwise. */
 void ir_add_acceptance(struct ir_model *m, const char *description, struct span span,

@@ -194,6 +194,7 @@ static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
   case IR_CHECKED:
     return checked_index(e, range_at(e->a, depth + 1));
   case IR_EXCLUSIVE:
+  case IR_OLD:
     r = range_at(e->a, depth + 1);
     return (struct wide){r.low, r.high};
   case IR_SELF:

@@ -473,6 +473,14 @@ static int32_t apply(struct interpreter *in, const struct ir_expr *x) {
   return ir_fold(x->kind, a, b, &value) ? value : step_fail(in, x);
 }
 
+static int32_t old_value(struct interpreter *in, const struct ir_expr *x) {
+  struct stepper_path *now = in->path;
+  in->path = in->old != NULL ? in->old : now;
+  const int32_t value = step_value(in, x->a);
+  in->path = now;
+  return value;
+}
+
 int32_t step_value(struct interpreter *in, const struct ir_expr *x) {
   if (in->has_failed)
     return 0;
@@ -511,6 +519,8 @@ int32_t step_value(struct interpreter *in, const struct ir_expr *x) {
     return step_is_long_sum(in, x) ? step_long_sum(in, x) : apply(in, x);
   case IR_POLL:
     return poll(in, x);
+  case IR_OLD:
+    return old_value(in, x);
   default:
     if (ir_is_special(x->kind))
       return process_value(in, x);

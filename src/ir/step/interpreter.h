@@ -101,6 +101,7 @@ struct step_log {
 struct interpreter {
   const struct step_model *m;
   struct stepper_path *path;
+  struct stepper_path *old;           /* what IR_OLD reads; NULL: `path` */
   const struct step_watcher *watcher; /* may be NULL */
   const struct step_process *self;    /* NULL in a property */
   struct step_log *log;               /* may be NULL */

@@ -170,7 +170,8 @@ static uint32_t add_case(struct encoding *e, uint32_t condition, uint32_t result
 }
 
 /* Pushes the values for which a table gives this number. Returns how many entries do. */
-static uint32_t push_inverse(struct encoding *e, const struct term *table, uint32_t number) {
+static uint32_t push_inverse(struct encoding *e, const struct term *table, uint32_t number,
+                             bool is_old) {
   uint32_t count = 0;
   for (uint32_t i = 0; i < table->n; i++) {
     const uint32_t value =
@@ -178,13 +179,21 @@ static uint32_t push_inverse(struct encoding *e, const struct term *table, uint3
     if (table->arg[i] == number)
       count++;
     if (value != TS_NONE)
-      encoding_push(e, ROLE_OPERAND, 0, value);
+      encoding_push(e, ROLE_OPERAND, is_old, value);
   }
   return count;
 }
 
-/* The equality of two tables of different cells, without the numbers that they compare. */
-static uint32_t add_same(struct encoding *e, struct term a, struct term b) {
+/* The term without an IR_OLD around it. */
+static struct term undated(const struct terms *t, uint32_t id) {
+  return term_at(t, term_is_operator(t, id, IR_OLD) ? term_before(t, id) : id);
+}
+
+/* The equality of two tables of different cells, or of different states, without the numbers
+ * that they compare. */
+static uint32_t add_same(struct encoding *e, const uint32_t *operand) {
+  const struct terms *t = &e->network->terms;
+  const struct term a = undated(t, operand[0]), b = undated(t, operand[1]);
   const uint32_t mark = e->graph.pending.n;
   terms_spend(&e->network->terms, (uint64_t)a.n * (a.n + b.n) / 4);
   for (uint32_t i = 0; i < a.n; i++) {
@@ -192,8 +201,9 @@ static uint32_t add_same(struct encoding *e, struct term a, struct term b) {
     uint32_t first = 0;
     while (a.arg[first] != a.arg[i])
       first++;
-    if (first == i && push_inverse(e, &b, a.arg[i]) > 0) {
-      push_inverse(e, &a, a.arg[i]);
+    if (first == i &&
+        push_inverse(e, &b, a.arg[i], term_is_operator(t, operand[1], IR_OLD)) > 0) {
+      push_inverse(e, &a, a.arg[i], term_is_operator(t, operand[0], IR_OLD));
       encoding_push(e, ROLE_OPERAND, 0, add_term(e, SORT_CLASS, 0, top));
     }
   }
@@ -209,9 +219,9 @@ static uint32_t add_number(struct encoding *e, struct term x) {
   const uint32_t mark = e->graph.pending.n;
   if (x.kind == TERM_CELL)
     return cell_vertex(e, (uint32_t)x.value);
-  if (x.kind == TERM_OPERATOR && x.op == IR_EQ && term_at(t, x.arg[0]).kind == TERM_TABLE &&
-      term_at(t, x.arg[1]).kind == TERM_TABLE)
-    return add_same(e, term_at(t, x.arg[0]), term_at(t, x.arg[1]));
+  if (x.kind == TERM_OPERATOR && x.op == IR_EQ && undated(t, x.arg[0]).kind == TERM_TABLE &&
+      undated(t, x.arg[1]).kind == TERM_TABLE)
+    return add_same(e, x.arg);
   for (uint32_t i = 0; i < x.n; i++) {
     if (x.kind == TERM_TABLE) {
       const uint32_t value = x.arg[i] == 0 ? TS_NONE : value_vertex(e, (uint32_t)x.value, i);

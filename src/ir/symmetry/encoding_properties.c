@@ -136,14 +136,15 @@ void encoding_add_claim(struct encoding *e, uint32_t index) {
 
 /* The vertex has the two conditions that invariant_wait() tests: some edge leaves, and some
  * edge waits. All invariants have one label, so renamings may exchange them. That is wrong if
- * an atom can fail, or for a claim of the test for vacuity, which looks at each one alone. */
+ * an atom can fail, or for a claim of the test for vacuity, which looks at each one alone.
+ * Properties of steps are not exchanged either. */
 uint32_t encoding_add_invariant(struct encoding *e, uint32_t index) {
   const struct claim *c = &e->network->model->claims.at[index];
   struct terms *t = &e->network->terms;
   const uint32_t mark = e->graph.pending.n, first_term = t->stack.n;
   uint32_t atom[64] = {0};
   evaluate_atoms(e, c, atom);
-  if (has_faults(&e->machine->faults) || c->condition != NULL) {
+  if (has_faults(&e->machine->faults) || c->condition != NULL || c->is_of_steps) {
     encoding_add_claim(e, index);
     return TS_NONE;
   }

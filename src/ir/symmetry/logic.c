@@ -20,6 +20,8 @@ static uint32_t negate(struct terms *t, uint32_t a) {
   const uint32_t mark = t->stack.n;
   if (x.kind == TERM_CONST || x.kind == TERM_TABLE)
     return term_tabulate(t, IR_NOT, a, a);
+  if (term_is_operator(t, a, IR_OLD))
+    return term_old(t, term_not(t, x.arg[0]));
   if (term_is_operator(t, a, IR_NOT))
     return x.arg[0];
   if (!term_is_operator(t, a, IR_AND) && !term_is_operator(t, a, IR_OR)) {
@@ -191,6 +193,11 @@ static uint32_t compare_cases(struct terms *t, enum ir_expr_kind op, struct term
   return term_junction(t, IR_OR, mark);
 }
 
+/* True for a table of a cell's value before or after a step. */
+static bool is_any_table(const struct terms *t, uint32_t a) {
+  return term_at(t, term_before(t, a) != TERM_NONE ? term_before(t, a) : a).kind == TERM_TABLE;
+}
+
 uint32_t term_compare(struct terms *t, enum ir_expr_kind op, uint32_t a, uint32_t b) {
   const struct term x = term_at(t, a), y = term_at(t, b);
   const uint32_t mark = t->stack.n;
@@ -201,8 +208,7 @@ uint32_t term_compare(struct terms *t, enum ir_expr_kind op, uint32_t a, uint32_
                                  : compare_cases(t, op, y, a, false);
   /* Between two tables, the ranges would decide for some ids and not for others. */
   const struct ir_range result = ir_range_of_operator(op, x.range, y.range);
-  if (result.low == result.high &&
-      (op != IR_EQ || x.kind != TERM_TABLE || y.kind != TERM_TABLE))
+  if (result.low == result.high && (op != IR_EQ || !is_any_table(t, a) || !is_any_table(t, b)))
     return term_const(t, result.low);
   const uint32_t table = term_tabulate(t, op, a, b);
   if (table != TERM_NONE)

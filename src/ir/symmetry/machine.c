@@ -396,6 +396,30 @@ static uint32_t input(struct machine *m, uint32_t which) {
   return machine_read(m, m->network->shape->n_slots + which);
 }
 
+/* Moves IR_OLD into the cases of a switch and the operands of a junction, so that the normal
+ * form still applies to them. */
+static uint32_t as_old(struct terms *t, uint32_t a) {
+  const struct term x = term_at(t, a);
+  const uint32_t mark = t->stack.n;
+  if (x.kind != TERM_SWITCH && !term_is_operator(t, a, IR_AND) &&
+      !term_is_operator(t, a, IR_OR))
+    return term_old(t, a);
+  for (uint32_t i = 0; i < x.n; i++)
+    term_push(t, as_old(t, x.arg[i]));
+  return x.kind == TERM_SWITCH ? term_switch(t, mark)
+                               : term_junction(t, (enum ir_expr_kind)x.op, mark);
+}
+
+static uint32_t old_value(struct machine *m, const struct ir_expr *e) {
+  const struct faults before = machine_take_faults(m);
+  const uint32_t value = machine_evaluate(m, e->a);
+  const struct faults own = m->faults;
+  m->faults = before;
+  for (uint32_t kind = 0; kind < FAULT_KINDS; kind++)
+    fail(m, kind, as_old(m->terms, own.of[kind]));
+  return as_old(m->terms, value);
+}
+
 uint32_t machine_evaluate(struct machine *m, const struct ir_expr *e) {
   terms_spend(m->terms, 1);
   if (ir_operator_is(e->kind, IR_LAZY))
@@ -422,6 +446,8 @@ uint32_t machine_evaluate(struct machine *m, const struct ir_expr *e) {
     return inspect(m, e);
   case IR_EXCLUSIVE:
     return exclusive(m, e);
+  case IR_OLD:
+    return old_value(m, e);
   case IR_LIVE:
     return input(m, INPUT_LIVE);
   case IR_TIMEOUT:

@@ -131,7 +131,8 @@ static struct ts_group *complete(struct analysis *a, struct group *g) {
 /* True if a claim may share the search for safety (driver/job/sharing.h). */
 static bool may_share(const struct analysis *a, uint32_t claim) {
   const struct ir_model *m = a->network.model;
-  return m->shares_searches && invariant_is(a->network.shape, &m->claims.at[claim]);
+  return m->shares_searches && invariant_is(a->network.shape, &m->claims.at[claim]) &&
+         !(m->claims.at[claim].is_of_steps && a->out->parts_steps);
 }
 
 /* True if a claim has the group of safety. */
@@ -150,35 +151,60 @@ static const bool *find_exchanged(struct analysis *a, const struct group *g,
   return is_exchanged;
 }
 
+/* Selects the claims that may share the search for safety, and returns their number. */
+static uint32_t select_shared(struct analysis *a, const struct group *own) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < a->network.model->claims.n; i++) {
+    a->has_claim[i] = own->class.n > 0 && may_share(a, i);
+    n += a->has_claim[i] ? 1 : 0;
+  }
+  return n;
+}
+
+/* Lets the properties of steps share the group of safety, if that stays as large. They come
+ * last, so that it keeps its group if the work runs out. */
+static void admit_steps(struct analysis *a, const struct group *own,
+                        const struct group *shared) {
+  const struct ir_claims *claims = &a->network.model->claims;
+  if (!a->out->parts_steps || a->out->is_exchanged != NULL)
+    return;
+  for (uint32_t i = 0; i < claims->n; i++)
+    a->has_claim[i] |= claims->at[i].is_of_steps && own->class.n > 0;
+  struct group *all = shared->class.n > 0 ? find_group(a, NULL) : NULL;
+  if (all != NULL && group_size(all) < group_size(shared))
+    return;
+  if (all != NULL)
+    a->out->group[claims->n] = complete(a, all);
+  a->out->parts_steps = false;
+}
+
 /* The group of safety preserves each claim that may share its search or, if that makes it
  * larger, only the set of them. */
-static struct ts_group *find_shared_group(struct analysis *a, struct group *own) {
+static const struct group *find_shared_group(struct analysis *a, struct group *own) {
   const uint32_t n_claims = a->network.model->claims.n;
   struct ts_group **out = &a->out->group[n_claims];
-  uint32_t n_shared = 0;
-  for (uint32_t i = 0; i < n_claims; i++) {
-    a->has_claim[i] = own->class.n > 0 && may_share(a, i);
-    if (a->has_claim[i])
-      n_shared++;
-  }
+  const uint32_t n_shared = select_shared(a, own);
   struct group *fixing = n_shared > 0 ? find_group(a, NULL) : own;
   *out = complete(a, fixing); /* in case the work runs out below */
   if (n_shared < 2 || n_claims > MAX_EXCHANGED || group_size(fixing) >= group_size(own))
-    return *out;
+    return fixing;
   uint32_t *vertex = ARENA_ARRAY(a->network.arena, n_claims, uint32_t);
   struct group *exchanging = find_group(a, vertex);
   if (group_size(exchanging) <= group_size(fixing))
-    return *out;
+    return fixing;
   struct ts_group *larger = complete(a, exchanging);
   a->out->is_exchanged = find_exchanged(a, exchanging, vertex);
-  return larger;
+  *out = larger;
+  return exchanging;
 }
 
 static void find_groups(struct analysis *a) {
   const uint32_t n_claims = a->network.model->claims.n;
   struct ts_group **out = a->out->group;
   struct group *own = find_own_group(a);
-  out[n_claims] = find_shared_group(a, own);
+  a->out->parts_steps =
+      a->network.model->shares_searches && ir_has_step_atoms(a->network.model);
+  admit_steps(a, own, find_shared_group(a, own));
   for (uint32_t task = n_claims; task-- > 0;) {
     for (uint32_t i = 0; i < n_claims; i++)
       a->has_claim[i] = i == task;
@@ -239,6 +265,7 @@ static void analyse_within_memory(struct analysis *a, const char *obstacle) {
   arena_poll(a->network.model->arena);
   a->obstacle = (struct ts_obstacle){"the analysis needs more memory", {0}};
   a->out->is_exchanged = NULL;
+  a->out->parts_steps = false;
   memset(a->out->group, 0, a->out->n_groups * sizeof(struct ts_group *));
 }
 

@@ -102,6 +102,22 @@ void terms_open(struct terms *t) {
   make_const(t, 1);
 }
 
+uint32_t term_old(struct terms *t, uint32_t a) {
+  const uint32_t mark = t->stack.n;
+  if (term_is_const(t, a))
+    return a;
+  term_push(t, a);
+  return term_make(
+      t, (struct term){.kind = TERM_OPERATOR, .op = IR_OLD, .range = term_at(t, a).range},
+      mark);
+}
+
+uint32_t term_before(const struct terms *t, uint32_t a) {
+  return term_is_const(t, a)              ? a
+         : term_is_operator(t, a, IR_OLD) ? term_at(t, a).arg[0]
+                                          : TERM_NONE;
+}
+
 /* ---- functions of one cell ---- */
 
 uint32_t value_list_find(const struct value_list *list, int32_t value) {
@@ -155,6 +171,10 @@ uint32_t term_tabulate(struct terms *t, enum ir_expr_kind op, uint32_t a, uint32
   const struct term x = term_at(t, a), y = term_at(t, b);
   if (x.kind == TERM_CONST && y.kind == TERM_CONST)
     return term_const(t, fold(op, x.value, y.value));
+  if (term_before(t, a) != TERM_NONE && term_before(t, b) != TERM_NONE) {
+    const uint32_t old = term_tabulate(t, op, term_before(t, a), term_before(t, b));
+    return old == TERM_NONE ? TERM_NONE : term_old(t, old);
+  }
   const struct term *table = x.kind == TERM_TABLE ? &x : &y, *other = table == &x ? &y : &x;
   if (table->kind != TERM_TABLE ||
       (other->kind != TERM_CONST && (other->kind != TERM_TABLE || x.value != y.value)))

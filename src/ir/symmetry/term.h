@@ -113,6 +113,12 @@ uint32_t term_cell(struct terms *, uint32_t cell);
 uint32_t term_table(struct terms *, uint32_t cell, uint32_t mark);
 /* Applies an operator to constants, or to tables of one cell; otherwise returns TERM_NONE. */
 uint32_t term_tabulate(struct terms *, enum ir_expr_kind, uint32_t a, uint32_t b);
+/* For a property of steps: the value that a term, which is no switch, had before the step. It
+ * is an operator IR_OLD, or a constant. */
+uint32_t term_old(struct terms *, uint32_t a);
+/* If `a` depends only on the state before the step, the term of which it is the term_old();
+ * otherwise TERM_NONE. */
+uint32_t term_before(const struct terms *, uint32_t a);
 /* The index of a value in a list, or TS_NONE. */
 uint32_t value_list_find(const struct value_list *, int32_t value);
 

@@ -168,6 +168,13 @@ static struct span span_of_claim(const struct ir_model *m, const struct claim *c
 static bool check_claims(struct weak *w) {
   for (uint32_t i = 0; i < w->model->claims.n; i++) {
     const struct claim *c = &w->model->claims.at[i];
+    if (c->is_of_steps) {
+      diag_error(w->diag, span_of_claim(w->model, c),
+                 "--memory-model cannot treat %s, which is a property of steps",
+                 c->description);
+      diag_hint(w->diag, "check it without --memory-model, and select the others with --claim");
+      return false;
+    }
     if (c->goal == NULL && !c->stutter_invariant && w->options->model == TS_RA) {
       diag_error(w->diag, span_of_claim(w->model, c),
                  "--memory-model ra cannot treat %s, which may count steps", c->description);

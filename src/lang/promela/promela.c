@@ -139,11 +139,12 @@ const struct source *promela_expand(struct promela_model *model, const struct so
                       : source_make(model->arena, source->name, text, (uint32_t)strlen(text));
 }
 
-/* Consumes tokens up to a quantifier or the name of a `let`. False if there is none. */
+/* Consumes tokens up to a quantifier, `old`, `unchanged` or the name of a `let`. False if there
+ * is none. */
 static bool finds_form(struct promela_parser *p) {
   enum ir_form_kind kind;
   for (promela_stream_start(p); !promela_at(p, PROMELA_T_END); promela_advance(p))
-    if (promela_at_quantifier(p, &kind) ||
+    if (promela_at_quantifier(p, &kind) || promela_at_step_word(p) ||
         (promela_at(p, PROMELA_T_NAME) &&
          promela_intern(p, p->token.text, p->token.length)->let != NULL))
       return true;
@@ -178,7 +179,8 @@ static struct promela_expr *read_condition(struct promela_model *model, struct d
   p->is_of_state = reading != AS_FORMULA;
   promela_stream_start(p);
   struct promela_expr *e = promela_parse_condition(p);
-  if (e != NULL && promela_check_value(p, e, false) && !promela_at(p, PROMELA_T_END)) {
+  if (e != NULL && promela_check_value(p, e, false) && promela_check_steps(p, e) &&
+      !promela_at(p, PROMELA_T_END)) {
     promela_unexpected(p, "nothing more after the condition");
     if (promela_at(p, PROMELA_T_COLON))
       promela_hint(p, "write the values of a choice in parentheses: (c -> (a) : b)");

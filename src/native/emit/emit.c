@@ -147,6 +147,41 @@ static void emit_violated(struct emit *e) {
   emit_line(e, "}");
 }
 
+/* Prints a block, which begins with `head` and returns the value of an atom. */
+static void emit_atom(struct emit *e, uint32_t i, const char *head) {
+  struct emit_context in = emit_context("s", "s");
+  emit_escape(&in, 0, "*fault = ", "; return 0;");
+  emit_line(e, "%s", head);
+  e->depth++;
+  e->temps = 0;
+  emit_begin_event(e);
+  size_t from = e->expr.length;
+  emit_truth(e, &in, e->model->atoms.at[i].condition, true);
+  emit_statement(e, "return (", from, ") != 0;");
+  e->depth--;
+  emit_line(e, "}");
+}
+
+/* Prints ts_code.allows, and a function for each of its atoms. */
+static void emit_allows(struct emit *e) {
+  const struct ir_atoms *atoms = &e->model->atoms;
+  for (uint32_t i = 0; i < atoms->n; i++)
+    if (atoms->at[i].is_of_steps)
+      emit_atom(e, i,
+                arena_printf(e->arena,
+                             "\nstatic int32_t atom_%u(const uint8_t *" EMIT_OLD
+                             ", const uint8_t *s, uint32_t *fault) {",
+                             i));
+  emit_line(e,
+            "\nstatic int32_t allows(const struct ts *ts, const uint8_t *before, "
+            "const uint8_t *after,\n                      uint32_t which, uint32_t *fault) {\n"
+            "  *fault = TS_NONE;\n  switch (which) {");
+  for (uint32_t i = 0; i < atoms->n; i++)
+    if (atoms->at[i].is_of_steps)
+      emit_line(e, "  case %u: return atom_%u(before, after, fault);", i, i);
+  emit_line(e, "  default: return 0;\n  }\n}");
+}
+
 /* Atoms in one function. The time of an optimising compiler grows with the square of that. */
 enum { ATOMS_TOGETHER = 256 };
 
@@ -162,17 +197,10 @@ static void emit_atoms(struct emit *e, const char *name, uint32_t first) {
     emit_empty_run(e);
   emit_line(e, "switch (which) {");
   for (uint32_t i = first; i < e->model->atoms.n && i < first + ATOMS_TOGETHER; i++) {
-    struct emit_context in = emit_context("s", "s");
-    emit_escape(&in, 0, "*fault = ", "; return 0;");
-    emit_line(e, "case %u: {", i);
-    e->depth++;
-    e->temps = 0;
-    emit_begin_event(e);
-    size_t from = e->expr.length;
-    emit_truth(e, &in, e->model->atoms.at[i].condition, true);
-    emit_statement(e, "return (", from, ") != 0;");
-    e->depth--;
-    emit_line(e, "}");
+    if (e->model->atoms.at[i].is_of_steps)
+      emit_line(e, "case %u: return atom_%u(s, s, fault);", i, i);
+    else
+      emit_atom(e, i, arena_printf(e->arena, "case %u: {", i));
   }
   emit_line(e, "default:\n    return 0;\n  }");
   e->depth = 0;
@@ -287,11 +315,12 @@ static void print_all(struct emit *e, struct text *out) {
   text_printf(out,
               "\nextern const struct ts_code cairn_code;\n"
               "const struct ts_code cairn_code = {TS_ABI, initial, successors, violated, %s, "
-              "%s, %s, %s, %s, %s%s%s};\n",
+              "%s, %s, %s, %s, %s%s%s%s};\n",
               e->model->synchronous ? "steps" : "0", e->has_frames ? "ends" : "0",
               e->has_frames && e->numbering.faults.lists_truncations ? "initial_cuts" : "0",
               e->model->n_measures > 0 ? "measure" : "0",
               e->model->atoms.n > 0 ? "letter" : "0", e->model->changes.n > 0 ? "change" : "0",
+              ir_has_step_atoms(e->model) ? ", .allows = allows" : "",
               e->counts_predecessors ? ", .n_compiled = n_compiled" : "",
               e->counts_predecessors && e->model->wants_lists
                   ? ", .list_compiled = list_compiled"
@@ -313,6 +342,8 @@ static void emit_body(struct emit *e, struct undo *undo) {
   if (!m->has_instances)
     emit_initial(e);
   emit_violated(e);
+  if (ir_has_step_atoms(m))
+    emit_allows(e);
   if (m->atoms.n > 0)
     emit_letter(e);
   if (m->changes.n > 0)

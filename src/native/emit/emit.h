@@ -91,6 +91,7 @@ struct emit_context {
   /* In a synchronous system, the number of the writing process, from 1. Its writes go to both
    * `own` and `row`, and are checked for conflicts. 0 in other systems. */
   uint32_t mover;
+  bool is_old;                      /* below an IR_OLD: EMIT_OLD takes the place of `s` */
   struct emit_registers *registers; /* may be NULL */
   struct emit_escape { /* the code for a failed check is head, fault number, tail */
     char head[96], tail[48];
@@ -100,6 +101,7 @@ struct emit_context {
 };
 
 #define EMIT_OWN_FRAME "at"
+#define EMIT_OLD       "before" /* the state that IR_OLD reads */
 
 /* The most values of the model that one call passes singly. libtcc holds 256 operands. */
 #define EMIT_MAX_ARGUMENTS 120u

@@ -101,6 +101,17 @@ static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t lengt
   return found;
 }
 
+static int32_t allows(const struct ts *ts, const uint8_t *before, const uint8_t *after,
+                      uint32_t atom, uint32_t *fault) {
+  struct view old, v;
+  view_open(&old, ts->self, before);
+  view_open(&v, ts->self, after);
+  v.in.old = &old.path;
+  const bool holds = step_holds(&v.in, v.in.m->model->atoms.at[atom].condition);
+  *fault = view_take_fault(&v);
+  return holds && *fault == TS_NONE;
+}
+
 static uint32_t change(const struct ts *ts, uint8_t *state, uint32_t length, uint32_t which) {
   struct view v;
   (void)length;
@@ -133,5 +144,6 @@ struct ts_code interpret_code(const struct interpreted *code, bool report_trunca
                               m->has_instances && report_truncation ? initial_cuts : NULL,
                           .measure = m->n_measures > 0 ? measure : NULL,
                           .letter = m->atoms.n > 0 ? letter : NULL,
+                          .allows = ir_has_step_atoms(m) ? allows : NULL,
                           .change = m->changes.n > 0 ? change : NULL};
 }

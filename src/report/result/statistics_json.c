@@ -52,6 +52,8 @@ static void write_error(struct json *json, const struct outcome *run) {
   write_cycle(json, known ? error->trail.n_events : 0, known ? error->trail.n_cycle : 0);
   json_put_string(json, "values", run->why == NULL ? NULL : run->why->values);
   json_put_string(json, "named_values", run->why == NULL ? NULL : run->why->named_values);
+  if (run->why != NULL)
+    bad_step_write_json(&run->why->step, json);
   json_put_unsigned(json, "removals", run->n_removals);
   json_close_object(json);
 }

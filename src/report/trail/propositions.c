@@ -5,9 +5,10 @@
 
 #include <string.h>
 
+/* The atom of a property of steps has no value in a single state. */
 uint32_t propositions_count(const struct ts *ts) {
   const struct claim *claim = ts->shape->product_of;
-  return claim == NULL ? 0 : claim->n_atoms - claim->n_added_atoms;
+  return claim == NULL || claim->is_of_steps ? 0 : claim->n_atoms - claim->n_added_atoms;
 }
 
 /* The model lists the atoms of all its claims together. */

@@ -94,6 +94,14 @@ static void explain_values(struct analysis *f, const struct search_error *error,
                                     .inside = f->inside,
                                     .reads = &f->reads,
                                     .last = f->last};
+  const struct bad_step_end end = {f->ts, f->n > 0 ? &f->edge : NULL, f->before, f->last,
+                                   f->before_length};
+  if (why->is_of_claim || (error->kind == SEARCH_MODEL_ERROR && error->in_last_event))
+    why->values = bad_step_find(&end, f->arena, &f->reads, &why->step);
+  if (why->step.is_found) {
+    why->named_values = why->values;
+    return;
+  }
   if (error->in_last_event && details_blames_claim(f->ts->shape, error->index)) {
     request.is_claim = true;
     ts_explain_reads(f->ts, TS_NONE, f->before, f->arena, &f->reads);
@@ -312,6 +320,7 @@ void why_print_cause(const struct why *why, const struct steps *steps) {
   print_formula(why, steps);
   if (why->named_values != NULL)
     fprintf(steps->out, "%*swhere %s\n", steps_note_indent(steps), "", why->named_values);
+  bad_step_print(&why->step, steps);
   print_reordering(why, steps);
   writers_print(&why->writers, steps);
   if (why->lacks_channel)

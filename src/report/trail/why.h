@@ -8,6 +8,7 @@
 #ifndef CAIRN_REPORT_WHY_H
 #define CAIRN_REPORT_WHY_H
 
+#include "report/trail/bad_step.h"
 #include "report/trail/cycle.h"
 #include "report/trail/reordering.h"
 #include "report/trail/waiters.h"
@@ -24,6 +25,7 @@ struct why {
   const char *named_values; /* `values` for people, and the values of a claim's propositions */
   struct writers writers;   /* the steps that last wrote `values` */
   const char *failing;      /* the values for which a formula fails on a lasso, or NULL */
+  struct bad_step step;
   struct cycle cycle;
   struct reordering reordering;
   bool is_of_claim;   /* the run violates the claim, and not a property of the model */

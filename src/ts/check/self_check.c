@@ -555,6 +555,12 @@ static uint64_t check_letter(const struct ts *ts, const uint8_t *state, uint32_t
   return ts_code(check->inner)->letter(check->inner, state, length, first, n, fault);
 }
 
+static int32_t check_allows(const struct ts *ts, const uint8_t *before, const uint8_t *after,
+                            uint32_t atom, uint32_t *fault) {
+  struct check *check = check_of(ts);
+  return ts_code(check->inner)->allows(check->inner, before, after, atom, fault);
+}
+
 static uint32_t check_change(const struct ts *ts, uint8_t *state, uint32_t length,
                              uint32_t which) {
   struct check *check = check_of(ts);
@@ -638,6 +644,7 @@ struct ts *ts_check_open(const struct ts *inner, struct budget *budget) {
                        .ends = ts_code(inner)->ends == NULL ? NULL : check_ends,
                        .measure = ts_code(inner)->measure == NULL ? NULL : check_measure,
                        .letter = ts_code(inner)->letter == NULL ? NULL : check_letter,
+                       .allows = ts_code(inner)->allows == NULL ? NULL : check_allows,
                        .change = ts_code(inner)->change == NULL ? NULL : check_change,
                        .marks = ts_code(inner)->marks == NULL ? NULL : check_marks};
   if (ts_code(inner)->n_sources != NULL)

@@ -145,6 +145,10 @@ struct ts_explain {
   /* Adds what property i reads, or else proposition i. */
   void (*reads)(const struct ts_explain *, bool is_property, uint32_t i, const uint8_t *state,
                 struct arena *, struct ts_reads *);
+  /* For the atom of a property of steps, and the states before and after a step: adds what it
+   * reads, and returns the values as property() does. */
+  const char *(*step)(const struct ts_explain *, uint32_t atom, const uint8_t *const state[2],
+                      struct arena *, struct ts_reads *);
   const char *(*fault)(const struct ts_explain *, const uint8_t *before,
                        const struct ts_event_prefix *, struct arena *);
   bool (*event)(const struct ts_explain *, const uint8_t *before,

@@ -10,14 +10,19 @@
 #include "ts/product/invariant.h"
 
 #include "ts/control.h"
+#include "ts/events.h"
 #include "ts/forward.h"
 #include "ts/product/claim_steps.h"
+
+#include "base/bits.h"
+#include "base/guard.h"
 
 #include <string.h>
 
 enum {
-  MAX_DISTANCE = 4,   /* steps from leaving the initial state to an error */
-  MAX_ENUMERATED = 12 /* atoms */
+  MAX_DISTANCE = 4,    /* steps from leaving the initial state to an error */
+  MAX_ENUMERATED = 12, /* atoms */
+  MAX_ROWS = 128       /* events that are generated at once */
 };
 
 /* ---- claims ---- */
@@ -92,11 +97,35 @@ uint32_t invariant_wait_on(const struct claim *claim, uint64_t letter) {
   return found;
 }
 
+/* True if every event of the state that has a successor satisfies the claim's atom. */
+static bool allows_events(const struct ts *model, const struct claim *claim,
+                          const uint8_t *state, uint32_t length) {
+  uint64_t rows[TS_MAX_BYTES / 8];
+  struct ts_edge edge[MAX_ROWS];
+  const uint32_t stride = ts_stride(model->shape);
+  struct ts_batch batch = {.edge = edge,
+                           .rows = (uint8_t *)rows,
+                           .stride = stride,
+                           .capacity = MIN_OF(TS_MAX_BYTES / MAX_OF(stride, 8), MAX_ROWS),
+                           .tick = guard_tick_overdue,
+                           .keeps_names = 1};
+  struct ts_events events = ts_events_of(model, state, length, &batch);
+  const struct ts_code *code = ts_code(model);
+  for (uint32_t fault; ts_events_next(&events);)
+    if (events.edge->kind != TS_MODEL_ERROR &&
+        !code->allows(model, state, events.row, claim->first_atom, &fault))
+      return false;
+  return !ts_events_are_stopped(&events);
+}
+
 uint32_t invariant_wait(const struct ts *model, const struct claim *claim, const uint8_t *state,
                         uint32_t length) {
   uint32_t fault = TS_NONE;
   const uint64_t letter = claim_letter_at(model, claim, claim->initial, state, length, &fault);
-  return fault == TS_NONE ? invariant_wait_on(claim, letter) : TS_NONE;
+  const uint32_t edge = fault == TS_NONE ? invariant_wait_on(claim, letter) : TS_NONE;
+  return edge != TS_NONE && claim->is_of_steps && !allows_events(model, claim, state, length)
+             ? TS_NONE
+             : edge;
 }
 
 /* ---- views ---- */

@@ -23,7 +23,8 @@ static inline bool invariant_edge_waits(const struct claim *claim, const struct 
   return e->to == claim->initial && e->fault == 0 && e->marks == 0;
 }
 /* The index of an edge on which the claim waits in this state of the model, or TS_NONE if the
- * state is not safe: some other edge is enabled, none is, or an atom raises a model error. */
+ * state is not safe: some other edge is enabled, none is, or an atom raises a model error.
+ * For a property of steps, each event of a safe state must also satisfy the atom. */
 uint32_t invariant_wait(const struct ts *model, const struct claim *, const uint8_t *state,
                         uint32_t length);
 /* Likewise for a letter whose atoms are all defined. */

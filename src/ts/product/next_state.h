@@ -14,6 +14,7 @@ struct product {
   const struct product_vars *vars; /* the claim's variables, or NULL */
   uint32_t max_edges;
   uint32_t stutter; /* the action number of the stutter step */
+  uint32_t broken;  /* for a property of steps: the claim's error state */
 };
 
 static inline const struct product *product_of(const struct ts *ts) {

@@ -58,6 +58,8 @@ static struct product *make_product(struct arena *arena, const struct ts *system
   p->vars = product_vars(arena, system->shape, automaton);
   p->max_edges = product_max_edges(automaton);
   p->stutter = system->shape->n_actions;
+  while (automaton->is_of_steps && !automaton->is_error[p->broken])
+    p->broken++;
   p->code =
       (struct ts_code){.abi = TS_ABI,
                        .initial = product_initial,

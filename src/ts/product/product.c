@@ -12,8 +12,12 @@
 #include "ts/product/next_state.h"
 #include "ts/product/premises.h"
 #include "ts/product/shape.h"
+#include "ts/quotient.h"
 
 #include <string.h>
+
+/* The note of a system's event that violates a property of steps, until its row is finished. */
+enum { BREAKS_CLAIM = 1 };
 
 /* One call of successors(). */
 struct expansion {
@@ -108,7 +112,9 @@ static inline void finish_row(const struct expansion *s, uint32_t i, uint32_t k)
   const struct claim_edge *taken = &s->claim_edge[k];
   struct ts_edge *edge = &s->out->edge[s->out->n + i];
   uint8_t *row = row_at(s, i);
-  put_claim(row, taken->to);
+  const uint32_t to = edge->note == BREAKS_CLAIM ? p->broken : taken->to;
+  edge->note = 0;
+  put_claim(row, to);
   edge->event.choice = edge->event.choice * p->max_edges + k;
   edge->length += PRODUCT_BYTES;
   /* the claim moves first, so its assertion takes precedence */
@@ -120,8 +126,8 @@ static inline void finish_row(const struct expansion *s, uint32_t i, uint32_t k)
     product_vars_put(p->vars, s->paths->value[k], row + PRODUCT_BYTES);
     edge->changed |= p->vars->changed;
   }
-  edge->changed = edge->changed << 1 | (edge->changed & UINT64_C(1) << 63) |
-                  (taken->to != s->state_of_claim);
+  edge->changed =
+      edge->changed << 1 | (edge->changed & UINT64_C(1) << 63) | (to != s->state_of_claim);
 }
 
 /* Makes product row `to` from system row `from` and edge k, where from <= to. */
@@ -134,6 +140,28 @@ static void put_row(const struct expansion *s, uint32_t from, uint32_t to, uint3
   finish_row(s, to, k);
 }
 
+/* Tests a property of steps on the system's events, and then lets a quotient rename them. If
+ * the claim does not wait, the source state has violated it already. */
+static void test_steps(const struct expansion *s, struct ts_batch *found) {
+  const struct ts *system = s->p->system;
+  const struct claim *claim = s->p->automaton;
+  const bool waits = s->claim_edge[s->enabled[0]].to == claim->initial;
+  for (uint32_t i = 0; waits && i < found->n; i++) {
+    struct ts_edge *edge = &found->edge[i];
+    uint32_t fault;
+    if (edge->kind == TS_MODEL_ERROR ||
+        s->code->allows(system, ts_product_system(s->state), found->rows + i * found->stride,
+                        claim->first_atom, &fault))
+      continue;
+    if (fault == TS_NONE)
+      edge->note = BREAKS_CLAIM;
+    else
+      *edge = (struct ts_edge){.event = edge->event, .kind = TS_MODEL_ERROR, .fault = fault};
+  }
+  if (system->shape->renamings != NULL)
+    quotient_rename(system->shape->renamings, found, 0);
+}
+
 /* Lets the system write at most `max` successors to the free part of the batch, without adding
  * them to it. Returns what its successors() does. */
 static int32_t system_successors(const struct expansion *s, struct ts_event *cursor,
@@ -144,8 +172,11 @@ static int32_t system_successors(const struct expansion *s, struct ts_event *cur
   inner.rows = row_at(s, 0) + PRODUCT_BYTES;
   inner.n = 0;
   inner.capacity = max;
+  inner.keeps_names = s->p->automaton->is_of_steps;
   const int32_t status = s->code->successors(s->p->system, ts_product_system(s->state),
                                              s->length, cursor, skip, &inner);
+  if (s->p->automaton->is_of_steps && status != TS_STOPPED)
+    test_steps(s, &inner);
   *found = inner.n;
   return status;
 }

@@ -393,6 +393,10 @@ static struct term variable_term(struct expand_writer *w, const struct promela_e
   case PROMELA_REMOTE_LABEL:
   case PROMELA_REMOTE_VAR:
     return primary(remote(w, e));
+  case PROMELA_OLD:
+  case PROMELA_UNCHANGED:
+    expand_refuse(w, e->span, "a property of steps", "check it with cairn check");
+    return primary("0");
   case PROMELA_C_EXPR:
     w->needs_claim = true;
     return primary(EXPAND_TEXT(

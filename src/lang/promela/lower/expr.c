@@ -420,8 +420,10 @@ static bool has_storage(const struct promela_lower *l, const struct promela_expr
   return storage != NULL && storage[v->index].declared != NULL;
 }
 
-/* P[pid]:x becomes IR_FOREIGN, or IR_NUMBER for P[pid]:_pid. */
-static struct ir_expr *remote_variable(struct promela_lower *l, const struct promela_expr *e) {
+/* P[pid]:x becomes IR_FOREIGN, or IR_NUMBER for P[pid]:_pid. Unless `scalar` is NULL, it is the
+ * part of x that is meant. */
+static struct ir_expr *remote_variable(struct promela_lower *l, const struct promela_expr *e,
+                                       struct ir_expr *scalar) {
   const bool is_number = e->b->kind == PROMELA_PID_VALUE;
   if (!is_number && !has_storage(l, e->b))
     return refuse(l, e);
@@ -429,7 +431,7 @@ static struct ir_expr *remote_variable(struct promela_lower *l, const struct pro
   result->process = l->frame[e->proctype->index].process;
   result->a = e->a == NULL ? NULL : lower_expr(l, e->a);
   lower_note_pid(l, e, result->a);
-  result->b = is_number ? NULL : lower_target(l, e->b);
+  result->b = is_number || scalar != NULL ? scalar : lower_target(l, e->b);
   return l->in_claim ? lower_zero_unless_alive(l, e, result) : result;
 }
 
@@ -459,6 +461,97 @@ static struct ir_expr *c_expr(struct promela_lower *l, const struct promela_expr
   return x;
 }
 
+/* ---- properties of steps ---- */
+
+static struct ir_expr *old_of(struct promela_lower *l, struct ir_expr *a, struct span span) {
+  if (a->kind == IR_CONST)
+    return a;
+  struct ir_expr *e = lower_new(l, IR_OLD, span);
+  e->a = a;
+  return e;
+}
+
+/* A channel's value is its number, which a reader would mistake for its contents. */
+static void refuse_channels(struct promela_lower *l, const struct promela_expr *e,
+                            const struct promela_type *type) {
+  for (uint32_t i = 0; type->base == PROMELA_STRUCT && i < type->structure->fields.n; i++)
+    refuse_channels(l, e, &type->structure->fields.at[i]->type);
+  if (type->base != PROMELA_CHAN || l->has_failed)
+    return;
+  diag_error(l->diag, e->span,
+             "'old' and 'unchanged' cannot compare the contents of a channel");
+  diag_hint(l->diag,
+            "apply them to len(c) or a poll c?[…], or to c + 0 for the channel's number");
+  l->has_failed = true;
+}
+
+/* Appends the scalars for all values of the indices from this dimension on. */
+static void flatten_rows(struct promela_lower *l, struct lower_path *path,
+                         const struct promela_expr *e, uint32_t dimension,
+                         struct lower_exprs *list) {
+  const struct promela_variable *v = e->variable;
+  if (dimension == v->n_dimensions) {
+    lower_path_flatten(l, path, e->span, list);
+    return;
+  }
+  const bool is_given = e->a != NULL && dimension <= e->arguments.n;
+  for (uint32_t i = 0; i < (is_given ? 1 : v->extent[dimension]); i++) {
+    lower_path_add(l, path,
+                   !is_given
+                       ? lower_constant(l, (int32_t)i, e->span)
+                       : lower_expr(l, dimension == 0 ? e->a : e->arguments.at[dimension - 1]),
+                   v->extent[dimension]);
+    flatten_rows(l, path, e, dimension + 1, list);
+    path->levels.n--;
+  }
+}
+
+/* Appends the values that an argument of `unchanged` stands for. */
+static void add_scalars(struct promela_lower *l, const struct promela_expr *e,
+                        struct lower_exprs *list) {
+  const bool is_remote = e->kind == PROMELA_REMOTE_VAR;
+  const struct promela_expr *own = is_remote ? e->b : e;
+  const uint32_t first = list->n;
+  if (!e->is_part || own->variable == NULL) {
+    *ARENA_PUSH(l->arena, list) = lower_expr(l, e);
+    return;
+  }
+  struct lower_path path = {0};
+  if (own->kind == PROMELA_FIELD)
+    path = find_path(l, own->b);
+  path.storage = own->kind == PROMELA_FIELD ? &path.storage->field[own->variable->index]
+                                            : lower_storage_of(l, own->variable);
+  flatten_rows(l, &path, own, 0, list);
+  for (uint32_t i = first; i < list->n; i++) {
+    list->at[i] = is_remote ? remote_variable(l, e, list->at[i]) : known_value(l, list->at[i]);
+    list->at[i]->is_in_macro = true;
+  }
+}
+
+static struct ir_expr *all_equal(struct promela_lower *l, struct ir_expr *const *now,
+                                 struct ir_expr *const *before, uint32_t n) {
+  if (n > 1) {
+    struct ir_expr *left = all_equal(l, now, before, n / 2);
+    return lower_binary(l, IR_AND, left, all_equal(l, now + n / 2, before + n / 2, n - n / 2));
+  }
+  struct ir_expr *e = lower_binary(l, IR_EQ, *now, old_of(l, *before, (*before)->span));
+  e->is_unchanged = e->kind == IR_EQ;
+  return e;
+}
+
+static struct ir_expr *unchanged(struct promela_lower *l, const struct promela_expr *e) {
+  struct lower_exprs now = {0}, before = {0};
+  for (uint32_t i = 0; i < e->arguments.n; i++) {
+    refuse_channels(l, e->arguments.at[i], &e->arguments.at[i]->type);
+    add_scalars(l, e->arguments.at[i], &now);
+    add_scalars(l, e->arguments.at[i], &before);
+  }
+  struct ir_expr *all =
+      now.n == 0 ? lower_constant(l, 1, e->span) : all_equal(l, now.at, before.at, now.n);
+  all->span = e->span;
+  return all;
+}
+
 /* ---- dispatch ---- */
 
 static struct ir_expr *lower_other(struct promela_lower *l, const struct promela_expr *e) {
@@ -486,7 +579,12 @@ static struct ir_expr *lower_other(struct promela_lower *l, const struct promela
   case PROMELA_REMOTE_LABEL:
     return remote_label(l, e);
   case PROMELA_REMOTE_VAR:
-    return remote_variable(l, e);
+    return remote_variable(l, e, NULL);
+  case PROMELA_OLD:
+    refuse_channels(l, e->a, &e->a->type);
+    return old_of(l, lower_expr(l, e->a), e->span);
+  case PROMELA_UNCHANGED:
+    return unchanged(l, e);
   case PROMELA_EVAL:
     return lower_expr(l, e->a);
   case PROMELA_C_EXPR:

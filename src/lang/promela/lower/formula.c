@@ -10,6 +10,7 @@
 #include "lang/ltl/claim.h"
 #include "lang/ltl/on_lasso.h"
 #include "lang/promela/parse/expr_text.h"
+#include "lang/promela/parse/parser.h"
 
 #include <string.h>
 
@@ -316,6 +317,46 @@ void lower_split_formula(struct promela_lower *l, const struct promela_formula *
   }
 }
 
+/* ---- properties of steps ---- */
+
+static const struct promela_form *chain(struct arena *arena, const struct promela_form *outer,
+                                        const struct promela_form *inner) {
+  if (outer == NULL)
+    return inner;
+  struct promela_form *copy = ARENA_NEW(arena, struct promela_form);
+  *copy = (struct promela_form){outer->kind, outer->text, chain(arena, outer->inner, inner)};
+  return copy;
+}
+
+/* Turns `[] p && [] q` into `p && q`, which stands for the same quantifiers. */
+static struct promela_expr *without_always(struct arena *arena, const struct promela_expr *e) {
+  struct promela_expr *copy = ARENA_NEW(arena, struct promela_expr);
+  *copy = e->kind == PROMELA_ALWAYS ? *e->a : *e;
+  if (e->kind == PROMELA_ALWAYS) {
+    copy->form = chain(arena, e->form, e->a->form);
+  } else {
+    copy->a = without_always(arena, e->a);
+    copy->b = without_always(arena, e->b);
+  }
+  return copy;
+}
+
+/* All of p is one atom, even if it is constant. No condition in it is tested for vacuity, since
+ * that test looks at single states. */
+static bool lower_steps(struct promela_lower *l, const struct promela_expr *formula,
+                        struct claim *claim, const char **why) {
+  struct ir_expr *p = lower_expr(l, without_always(l->model->tree, formula));
+  struct ltl_node *atom = ltl_node_make(l->arena, LTL_ATOM, NULL, NULL, formula->span);
+  const uint32_t i = ir_add_atom(&l->ir, claim->text, formula->span, p);
+  l->ir.atoms.at[i].is_of_steps = claim->is_of_steps = true;
+  atom->text = claim->text;
+  claim->n_atoms = 1;
+  claim->formula = ltl_node_make(l->arena, LTL_ALWAYS, atom, NULL, formula->span);
+  return ltl_claim_make(l->arena, claim->formula, claim, why);
+}
+
+/* ---- claims ---- */
+
 bool lower_formula(struct promela_lower *l, const struct promela_formula *formula,
                    struct lower_formula_rules rules, struct claim *claim, const char **why) {
   struct formula_builder builder = {.l = l,
@@ -324,15 +365,16 @@ bool lower_formula(struct promela_lower *l, const struct promela_formula *formul
                                                                                 : MAX_ATOMS,
                                     .keeps_constants = rules.keeps_constants};
   struct premises_atoms copies;
-  const struct ltl_node *root = node_of(&builder, formula->formula, NULL);
-  const uint32_t n_atoms = l->ir.atoms.n - builder.first;
   *claim = (struct claim){.name = formula->name,
                           .alias = formula->alias,
                           .description = arena_printf(l->arena, "ltl %s", formula->name),
                           .text = source_squeeze(l->arena, formula->formula->span, 200),
                           .position = ir_position(formula->span),
-                          .first_atom = builder.first,
-                          .n_atoms = n_atoms};
+                          .first_atom = builder.first};
+  if (promela_is_of_steps(formula->formula))
+    return lower_steps(l, formula->formula, claim, why);
+  const struct ltl_node *root = node_of(&builder, formula->formula, NULL);
+  const uint32_t n_atoms = claim->n_atoms = l->ir.atoms.n - builder.first;
   *why = "it has too many different conditions";
   if (builder.too_many)
     return false;

@@ -40,6 +40,9 @@ struct promela_label;
  *                                     PC_VALUE)
  *  C_EXPR        text, precondition   c_expr [precondition] { text }; precondition or NULL
  *  EVAL          a                    only in a receive or poll: matches this value
+ *  OLD           a                    only in formulas: the value of a before a step
+ *  UNCHANGED     arguments            only in formulas: each equals its OLD. One that `is_part`
+ *                                     may be a struct, or lack its last indices
  *  ALWAYS EVENTUALLY NEXT
  *                a                    [] <> X, only in formulas, like those below
  *  UNTIL WEAK_UNTIL RELEASE
@@ -78,6 +81,8 @@ enum promela_expr_kind {
   PROMELA_REMOTE_VAR,
   PROMELA_C_EXPR,
   PROMELA_EVAL,
+  PROMELA_OLD,
+  PROMELA_UNCHANGED,
   PROMELA_ALWAYS,
   PROMELA_EVENTUALLY,
   PROMELA_NEXT,
@@ -108,6 +113,7 @@ struct promela_expr {
   bool is_bound;      /* it replaces a bound name, so enclosing spans do not show it */
   bool is_joint;      /* an operator that unrolling has added */
   bool is_idle;       /* a constant guard rules it out; set by lower_mark_idle() */
+  bool is_part; /* a variable, field or remote variable that is an argument of UNCHANGED */
   int32_t value;
   const struct promela_form *form; /* the outermost one, or NULL */
   const struct promela_symbol *symbol;

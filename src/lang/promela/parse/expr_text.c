@@ -31,6 +31,7 @@ static const char *const words[] = {[PROMELA_PID_VALUE] = "_pid",
                                     [PROMELA_TIMEOUT] = "timeout",
                                     [PROMELA_NP] = "np_",
                                     [PROMELA_EVAL] = "eval",
+                                    [PROMELA_OLD] = "old",
                                     [PROMELA_IMPLIES] = "->",
                                     [PROMELA_EQUIVALENT] = "<->"};
 
@@ -109,6 +110,11 @@ static void put_expr(struct writer *w, const struct promela_expr *e) {
     put(w,
         e->kind == PROMELA_REMOTE_LABEL ? arena_printf(w->arena, "@%s", e->label->name) : "");
     put_between(w, ":", e->b, "");
+    break;
+  case PROMELA_UNCHANGED:
+    for (uint32_t i = 0; i < e->arguments.n; i++)
+      put_between(w, i > 0 ? ", " : "unchanged(", e->arguments.at[i], "");
+    put(w, ")");
     break;
   case PROMELA_C_EXPR:
     put(w, arena_printf(w->arena, "c_expr { %s }", e->text));

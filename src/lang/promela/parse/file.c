@@ -317,7 +317,8 @@ static void parse_formula(struct promela_parser *p) {
   promela_take(p, PROMELA_T_SEMICOLON);
   if (!promela_expect(p, PROMELA_T_RBRACE, "after the formula"))
     return;
-  if (!promela_check_value(p, formula->formula, false))
+  if (!promela_check_value(p, formula->formula, false) ||
+      !promela_check_steps(p, formula->formula))
     return;
   const struct promela_expr *e = formula->formula;
   if (e->kind == PROMELA_IMPLIES && e->a->kind == PROMELA_ALWAYS && !e->a->parenthesised)

@@ -78,7 +78,9 @@ static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool w
     if (!variable->is_array && !(promela_fold(e->a, &value) && value == 0))
       return promela_error(p, promela_position_of(e), "'%s' is not an array", variable->name),
              false;
-    if (!promela_check_indices(p, e))
+    const bool is_row = whole && p->allows_row && !promela_at(p, PROMELA_T_DOT) &&
+                        1 + e->arguments.n < variable->n_dimensions;
+    if (!is_row && !promela_check_indices(p, e))
       return false;
   } else if (variable->is_array && e->a == NULL && (!whole || promela_at(p, PROMELA_T_DOT))) {
     if (promela_error(p, promela_position_of(e), "the array '%s' needs an index here",

@@ -223,6 +223,8 @@ struct promela_parser {
   bool is_command_line;                /* the text is a command-line condition */
   const struct promela_tokens *c_text; /* collected while embedded C is read; else NULL */
   bool allow_struct; /* a whole struct is allowed: in messages and arguments */
+  bool at_operand;   /* the current token is a name that begins an argument of `unchanged` */
+  bool allows_row;   /* a whole array may have its first indices */
   struct {
     struct promela_jump *at;
     uint32_t n, capacity;
@@ -481,6 +483,16 @@ void promela_clear_if_empty(struct promela_stmt *);
 /* Prepares a sequence for sharing its first location with others. An `each` there skips its
  * first copy by a negated test, since an `else` would also wait for them. */
 void promela_open_option(struct promela_parser *, struct promela_sequence *);
+
+/* ---- steps.c ---- */
+
+/* True at `old (` or `unchanged (`, unless the word has another meaning here. */
+bool promela_at_step_word(struct promela_parser *);
+struct promela_expr *promela_parse_step_word(struct promela_parser *);
+/* True if the formula has one of these words. */
+bool promela_is_of_steps(const struct promela_expr *formula);
+/* Returns false after reporting that such a formula breaks a rule. */
+bool promela_check_steps(struct promela_parser *, const struct promela_expr *formula);
 
 /* ---- type.c ---- */
 

@@ -207,12 +207,45 @@ static struct promela_expr *parse_poll(struct promela_parser *p, struct promela_
   return e;
 }
 
-/* An expression that begins with a name: a quantifier, call of a `let`, mtype constant, remote
- * reference, variable or poll. */
+static bool ends_operand(const struct promela_parser *p) {
+  return promela_at(p, PROMELA_T_COMMA) || promela_at(p, PROMELA_T_RPAREN);
+}
+
+/* A variable that begins an argument of `unchanged`. If it is all of that, it need not be a
+ * scalar. */
+static struct promela_expr *parse_part(struct promela_parser *p) {
+  const bool outer = p->allows_row;
+  p->allows_row = true;
+  struct promela_expr *e = promela_parse_lvalue(p, true);
+  p->allows_row = outer;
+  if (e == NULL || (e->kind != PROMELA_VARIABLE && e->kind != PROMELA_FIELD))
+    return e;
+  e->is_part = ends_operand(p);
+  if (e->is_part || (e->type.base != PROMELA_STRUCT &&
+                     (e->a == NULL ? 0 : 1 + e->arguments.n) >= e->variable->n_dimensions))
+    return e;
+  promela_unexpected(p, "',' or ')' after a whole array or struct");
+  return NULL;
+}
+
+static struct promela_expr *parse_remote_part(struct promela_parser *p,
+                                              struct promela_name *name, bool is_operand) {
+  struct promela_expr *e = parse_remote(p, name);
+  if (e != NULL && e->kind == PROMELA_REMOTE_VAR)
+    e->is_part = is_operand && ends_operand(p);
+  return e;
+}
+
+/* An expression that begins with a name: a quantifier, `old`, `unchanged`, call of a `let`,
+ * mtype constant, remote reference, variable or poll. */
 static struct promela_expr *parse_name(struct promela_parser *p) {
   const struct promela_position position = p->token.position;
   struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
+  const bool is_operand = p->at_operand;
   enum ir_form_kind quantifier;
+  p->at_operand = false;
+  if (promela_at_step_word(p))
+    return promela_parse_step_word(p);
   if (promela_at_quantifier(p, &quantifier))
     return promela_parse_quantifier(p, quantifier);
   const bool is_free = promela_find_bound(p) == NULL;
@@ -227,7 +260,7 @@ static struct promela_expr *parse_name(struct promela_parser *p) {
     return e;
   }
   if (is_free && name->proctype != NULL)
-    return parse_remote(p, name);
+    return parse_remote_part(p, name, is_operand);
   if (is_free && at_later_proctype(p, name))
     return skip_remote(p, name);
   if (name->binding == NULL && promela_peek(p)->kind == PROMELA_T_AT) {
@@ -235,7 +268,7 @@ static struct promela_expr *parse_name(struct promela_parser *p) {
     return NULL;
   }
   const uint32_t begin = p->n_consumed;
-  struct promela_expr *e = promela_parse_lvalue(p, false);
+  struct promela_expr *e = is_operand ? parse_part(p) : promela_parse_lvalue(p, false);
   if (e == NULL)
     return NULL;
   const bool is_receive =

@@ -359,6 +359,8 @@ static void resolve_remote(struct promela_parser *p, const struct promela_fixup 
     return;
   }
   e->type = e->b->type = variable->type;
+  if (e->is_part && (e->b->a == NULL || 1 + e->b->arguments.n < variable->n_dimensions))
+    return;
   if (variable->is_array && e->b->a == NULL)
     promela_soft_error(p, fixup->position, "the array '%s' needs an index here",
                        variable->name);

@@ -79,7 +79,7 @@ void emit_mark_written(struct emit *e, uint32_t slot) {
 }
 
 const char *emit_base(const struct emit *e, const struct emit_context *in, uint32_t slot) {
-  return is_written(e, slot) ? in->work : "s";
+  return is_written(e, slot) ? in->work : in->is_old ? EMIT_OLD : "s";
 }
 
 void emit_cell(struct text *t, const char *base, uint32_t bytes, bool is_signed) {

@@ -279,6 +279,13 @@ static uint32_t c_expr(struct emit *e, const struct emit_context *in, const stru
   return 0;
 }
 
+static void old_value(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
+  struct emit_context before = *in;
+  before.is_old = true;
+  before.now = before.work = EMIT_OLD;
+  emit_operand(e, &before, x->a);
+}
+
 uint32_t emit_special(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   switch (x->kind) {
   case IR_CHECKED:
@@ -333,6 +340,9 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
     return 1;
   case IR_C_EXPR:
     return c_expr(e, in, x);
+  case IR_OLD:
+    old_value(e, in, x);
+    return 1;
   default:
     text_puts(&e->expr, "0");
     return 0;
