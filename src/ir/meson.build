@@ -20,7 +20,7 @@ ir_sources = [
   'opt/calls.c', 'opt/clear.c', 'opt/dead.c', 'opt/merge.c',
   'opt/relevance.c', 'opt/slice.c', 'opt/stall.c', 'opt/stay.c', 'opt/unreduce.c',
   'step/dve.c', 'step/effects.c', 'step/expr.c', 'step/options.c', 'step/processes.c', 'step/promela.c', 'step/stepper.c',
-  'step/data.c', 'step/log.c',
+  'step/changes.c', 'step/data.c', 'step/log.c',
   'symmetry/arithmetic.c', 'symmetry/edges.c', 'symmetry/encoding.c', 'symmetry/encoding_properties.c',
   'symmetry/gate.c', 'symmetry/graph.c',
   'symmetry/group.c', 'symmetry/keys.c', 'symmetry/logic.c', 'symmetry/machine.c', 'symmetry/network.c',

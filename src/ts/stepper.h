@@ -108,7 +108,9 @@ struct ts_condition {
   struct ts_condition *operand, *next; /* the first operand; the next one of the parent */
   const void *subject;                 /* what a leaf tests, for the stepper */
   uint32_t index;
-  const void *origin; /* what it was translated from, for ts_stepper.holds; or NULL */
+  const void *origin; /* what it was translated from, for the stepper; or NULL */
+  /* NULL, or what tests a leaf that is not the stepper's. */
+  enum stepper_end (*test)(const struct ts_condition *, struct stepper_path *);
 };
 
 enum ts_condition_of { TS_OF_PROPERTY, TS_OF_ATOM, TS_OF_VALID_END };
@@ -140,6 +142,17 @@ struct ts_stepper {
                                     uint32_t index, struct arena *);
   enum stepper_end (*test)(const struct ts_stepper *, const struct ts_condition *leaf,
                            struct stepper_path *);
+  /* These three serve properties of steps. begin() is follow() from a stored state, for the
+   * paths whose first step is this action. may_change() is false if writing these cells leaves
+   * a part of an atom with the value that it has for standing still. test_step() tests a leaf
+   * on two states, which differ at most in these cells. */
+  enum stepper_end (*begin)(const struct ts_stepper *, uint32_t action, bool timeout,
+                            struct stepper_path *);
+  bool (*may_change)(const struct ts_stepper *, const struct ts_condition *,
+                     const bool *is_written);
+  enum stepper_end (*test_step)(const struct ts_stepper *, const struct ts_condition *leaf,
+                                struct stepper_path *before, struct stepper_path *after,
+                                const bool *is_written);
   /* The value of a condition's origin in a row, computed without the stepper. */
   bool (*holds)(const struct ts_stepper *, const void *origin, const uint8_t *row);
   /* Of a stored state: its control cell, and its length in bytes. NULL: 0, and max_bytes. */

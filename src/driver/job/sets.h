@@ -14,7 +14,7 @@ enum { SETS_REDUCTIONS = REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_JOIN
 /* True if the claim is asked as SYMBOLIC_INVARIANT. One with cycles could be violated by an
  * atomic sequence that never ends. */
 static inline bool sets_is_invariant(const struct ts_shape *shape, const struct claim *claim) {
-  return !claim->has_cycles && !claim->is_of_steps && invariant_is(shape, claim);
+  return !claim->has_cycles && invariant_is(shape, claim);
 }
 
 /* True if a test forces a path with this word of CAIRN_SYMBOLIC (tests/README.md). */

@@ -6,6 +6,7 @@
 #include "ir/explain/reason.h"
 
 #include "ts/describe/value.h"
+#include "ts/stepper.h"
 
 #include <string.h>
 
@@ -195,6 +196,17 @@ static void add_plain(struct value_list *v, const struct ir_expr *x) {
 
 static void add_form(struct value_list *, const struct ir_form *);
 
+static void add_copy(struct value_list *v, const char *verb, const struct ir_form *copy) {
+  if (v->n_forms++ < REASON_FORMS) {
+    v->separator = v->separator != NULL ? v->separator : "; ";
+    add_entry(v, arena_printf(v->arena, "%s%s for %s", verb,
+                              v->is_old ? " before the step" : "", copy->text));
+    v->separator = ": ";
+  }
+  add_form(v, copy);
+  v->separator = "; ";
+}
+
 /* Adds the copies that have made the result: the first that fails a `forall` or satisfies an
  * `exists`, or all that a `count` counts. False if there is none. */
 static bool add_copies(struct value_list *v, const struct ir_form *form) {
@@ -208,15 +220,32 @@ static bool add_copies(struct value_list *v, const struct ir_form *form) {
     if (!value.known || (value.value != 0) == (form->kind == IR_FORALL))
       continue;
     is_found = true;
-    if (v->n_forms++ < REASON_FORMS) {
-      v->separator = v->separator != NULL ? v->separator : "; ";
-      add_entry(v, arena_printf(v->arena, "%s%s for %s", verb[form->kind],
-                                v->is_old ? " before the step" : "", copy->text));
-      v->separator = ": ";
-    }
-    add_form(v, copy);
-    v->separator = "; ";
+    add_copy(v, verb[form->kind], copy);
   }
+  return is_found;
+}
+
+/* True if the evaluation reads a variable that the step has changed. */
+static bool sees_change(const struct value_list *v, const struct ir_expr *x) {
+  struct ts_reads reads = {0};
+  struct evaluation e = *v->e;
+  e.reads = &reads;
+  evaluate(&e, x);
+  for (const uint32_t *slot = reads.slot; slot < reads.slot + reads.n; slot++)
+    if (stepper_cell(e.shape, *slot, e.old) != stepper_cell(e.shape, *slot, e.state))
+      return true;
+  return false;
+}
+
+/* Of an `exists` that fails on a step, adds the copies that concern it. False if there is none.
+ */
+static bool add_concerned(struct value_list *v, const struct ir_form *form) {
+  bool is_found = false;
+  for (uint32_t i = 0; i < form->copies.n && v->e->old != NULL && !v->is_old; i++)
+    if (sees_change(v, form->copies.at[i]->value)) {
+      is_found = true;
+      add_copy(v, "exists fails, also", form->copies.at[i]);
+    }
   return is_found;
 }
 
@@ -236,7 +265,8 @@ static void add_call(struct value_list *v, const struct ir_form *form) {
 static void add_form(struct value_list *v, const struct ir_form *form) {
   if (form->kind == IR_LET)
     add_call(v, form);
-  if (form->kind <= IR_COUNT_OF && add_copies(v, form))
+  if ((form->kind <= IR_COUNT_OF && add_copies(v, form)) ||
+      (form->kind == IR_EXISTS && add_concerned(v, form)))
     return;
   if (form->inner != NULL)
     add_form(v, form->inner);

@@ -473,6 +473,17 @@ static int32_t apply(struct interpreter *in, const struct ir_expr *x) {
   return ir_fold(x->kind, a, b, &value) ? value : step_fail(in, x);
 }
 
+/* True if `unchanged` needs no comparison, which would have a path for each value. */
+static bool is_untouched(struct interpreter *in, const struct ir_expr *x) {
+  if (in->old != NULL && (in->is_written == NULL || step_may_change(in->m, x, in->is_written)))
+    return false;
+  if (step_is_cell(x->kind == IR_FOREIGN ? x->b : x))
+    step_cell(in, x);
+  else if (ir_may_fail(x))
+    step_value(in, x);
+  return true;
+}
+
 static int32_t old_value(struct interpreter *in, const struct ir_expr *x) {
   struct stepper_path *now = in->path;
   in->path = in->old != NULL ? in->old : now;
@@ -524,6 +535,8 @@ int32_t step_value(struct interpreter *in, const struct ir_expr *x) {
   default:
     if (ir_is_special(x->kind))
       return process_value(in, x);
+    if (x->is_unchanged && is_untouched(in, x->a))
+      return 1;
     return in->log == NULL && ir_is_comparison(x->kind) ? compare(in, x) : apply(in, x);
   }
 }

@@ -101,7 +101,8 @@ struct step_log {
 struct interpreter {
   const struct step_model *m;
   struct stepper_path *path;
-  struct stepper_path *old;           /* what IR_OLD reads; NULL: `path` */
+  struct stepper_path *old; /* what IR_OLD reads; NULL: `path` */
+  const bool *is_written;   /* by cell: it may differ from that in `old`; NULL: any may */
   const struct step_watcher *watcher; /* may be NULL */
   const struct step_process *self;    /* NULL in a property */
   struct step_log *log;               /* may be NULL */
@@ -200,6 +201,11 @@ bool step_is_at(struct interpreter *, const struct step_process *, uint32_t loca
 uint32_t step_first_channel(struct interpreter *, uint32_t number);
 /* `of` is NULL if no channel has this number. */
 struct step_queue step_find_channel(struct interpreter *, int32_t number);
+
+/* changes.c */
+
+/* False if no cell that a property's expression may read outside an IR_OLD is written. */
+bool step_may_change(const struct step_model *, const struct ir_expr *, const bool *is_written);
 
 /* expr.c */
 
@@ -314,6 +320,8 @@ bool step_is_stuck(struct interpreter *);
 /* promela.c and dve.c: follow a path of in->self. False if it is blocked. */
 
 bool step_follow_instance(struct interpreter *);
+/* Likewise from a stored state, if the first step is by edge k. */
+bool step_follow_edge(struct interpreter *, uint32_t k);
 bool step_follow_process(struct interpreter *);
 /* These execute one action that is known to be executable. With instances it is one of
  * in->self, and the offer keeps the message of a rendezvous from its send to its receive. */

@@ -310,11 +310,13 @@ static bool go_on(struct interpreter *in, uint32_t at) {
   return true;
 }
 
-static bool begin(struct interpreter *in, uint32_t at) {
+/* Takes edge k, or any if that is TS_NONE. */
+static bool begin(struct interpreter *in, uint32_t at, uint32_t k) {
   struct step_scan scan = step_scan_begin(in, at);
-  if (scan.k == scan.end)
+  if (k == TS_NONE)
+    k = scan.k + step_choose(in, scan.end - scan.k);
+  if (k < scan.k || k >= scan.end)
     return false;
-  const uint32_t k = scan.k + step_choose(in, scan.end - scan.k);
   if (!step_may_move(in, at) || step_scan_to(in, &scan, k) == STEP_BLOCKED || in->has_failed)
     return false;
   const struct ir_edge *edge = take(in, k);
@@ -335,10 +337,18 @@ bool step_follow_instance(struct interpreter *in) {
   const struct step_model *m = in->m;
   const int32_t cell = step_read(in, in->self->location);
   const bool is_inner = cell > 0 && step_is_at_least(in, stepper_control_cell(&m->stepper), 1);
-  if (cell == 0 || !(is_inner ? resume : begin)(in, (uint32_t)cell - 1))
+  if (cell == 0 ||
+      !(is_inner ? resume(in, (uint32_t)cell - 1) : begin(in, (uint32_t)cell - 1, TS_NONE)))
     return false;
   for (uint32_t i = 0; i < m->n_hidden && in->has_hidden_data; i++)
     for (uint32_t k = 0; k < m->hidden[i].n; k++)
       step_write(in, m->hidden[i].first + k, 0);
   return true;
+}
+
+/* Hidden variables keep their values, since no property of steps reads them. */
+bool step_follow_edge(struct interpreter *in, uint32_t k) {
+  const uint32_t at = in->self->tables->edge[k].edge->from;
+  return !is_in_dstep(in, at) &&
+         stepper_equals(in->path, in->self->location, at + (int64_t)1) && begin(in, at, k);
 }

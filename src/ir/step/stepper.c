@@ -229,8 +229,14 @@ static struct ts_condition *any_at_label(const struct ts_stepper *stepper,
   return stepper_join(arena, TS_OR, leaves);
 }
 
-static struct ts_condition *condition_of(const struct ts_stepper *stepper,
-                                         const struct ir_expr *x, struct arena *arena) {
+static struct ts_condition *condition_of(const struct ts_stepper *, const struct ir_expr *,
+                                         struct arena *);
+
+/* The operand of an IR_OLD never changes, so it is evaluated only in single states. */
+static struct ts_condition *translate(const struct ts_stepper *stepper, const struct ir_expr *x,
+                                      struct arena *arena) {
+  if (x->kind == IR_OLD)
+    return condition_of(stepper, x->a, arena);
   if (x->kind == IR_ACCEPTED)
     return any_at_label(stepper, x, arena);
   if (x->kind == IR_NONPROGRESS)
@@ -244,6 +250,13 @@ static struct ts_condition *condition_of(const struct ts_stepper *stepper,
     a = stepper_join(arena, TS_NOT, a);
   a->next = condition_of(stepper, x->b, arena);
   return stepper_join(arena, x->kind == IR_AND ? TS_AND : TS_OR, a);
+}
+
+static struct ts_condition *condition_of(const struct ts_stepper *stepper,
+                                         const struct ir_expr *x, struct arena *arena) {
+  struct ts_condition *c = translate(stepper, x, arena);
+  c->origin = x;
+  return c;
 }
 
 /* A valid end has a leaf without a subject for each process, and one for the global channels.
@@ -287,10 +300,11 @@ static bool may_stay(struct interpreter *in, const struct step_process *p) {
          (p->number > 0 || is_trace_finished(in));
 }
 
-static enum stepper_end test(const struct ts_stepper *stepper, const struct ts_condition *leaf,
-                             struct stepper_path *path) {
+static enum stepper_end test_step(const struct ts_stepper *stepper,
+                                  const struct ts_condition *leaf, struct stepper_path *before,
+                                  struct stepper_path *after, const bool *is_written) {
   const struct step_model *m = model_of(stepper);
-  struct interpreter in = {.m = m, .path = path};
+  struct interpreter in = {.m = m, .path = after, .old = before, .is_written = is_written};
   const struct ir_expr *x = leaf->subject;
   if (x != NULL && leaf->index > 0)
     return end_of(&in, step_is_at_label(&in, &m->process[leaf->index - 1], x->kind));
@@ -298,6 +312,27 @@ static enum stepper_end test(const struct ts_stepper *stepper, const struct ts_c
                      : leaf->index < stepper->n_processes
                          ? may_stay(&in, &m->process[leaf->index])
                          : are_empty(&in, m->channel, m->n_channels, 0));
+}
+
+static enum stepper_end test(const struct ts_stepper *stepper, const struct ts_condition *leaf,
+                             struct stepper_path *path) {
+  return test_step(stepper, leaf, NULL, path, NULL);
+}
+
+static bool may_change(const struct ts_stepper *stepper, const struct ts_condition *c,
+                       const bool *is_written) {
+  return c->origin == NULL || step_may_change(model_of(stepper), c->origin, is_written);
+}
+
+static enum stepper_end begin(const struct ts_stepper *stepper, uint32_t action, bool timeout,
+                              struct stepper_path *path) {
+  const struct step_model *m = model_of(stepper);
+  const struct ir_move *move = m->actions->at[action].move;
+  struct interpreter in = {.m = m,
+                           .path = path,
+                           .self = step_instance(m, move->number, move->process),
+                           .timeout = timeout};
+  return end_of(&in, step_follow_edge(&in, action - in.self->first_action));
 }
 
 static int32_t count_committed(const struct ts_stepper *stepper, const int32_t *cells) {
@@ -334,6 +369,9 @@ const struct ts_stepper *ir_stepper(const struct ir_model *m, const struct ir_ac
                           .follow = follow,
                           .condition = condition,
                           .test = test,
+                          .begin = m->has_instances ? begin : NULL,
+                          .may_change = may_change,
+                          .test_step = test_step,
                           .control = s->has_committed ? count_committed : NULL,
                           .length = m->has_instances && m->live_varies ? length : NULL};
   s->channel = list_channels(m, NULL, &s->n_channels);

@@ -81,6 +81,10 @@ static enum dd_status ask(struct racer *x, uint32_t question, struct symbolic_an
     return DD_FINE;
   racer_unlock(x);
   const enum dd_status status = racer_lock(x, witness_find(&w));
+  if (status == DD_FINE && !w.is_violated && x->space->bad_steps.has_given_up) {
+    agenda_answer(r, question, (struct symbolic_answer){.verdict = SYMBOLIC_DECLINED});
+    return DD_FINE;
+  }
   const enum search_verdict verdict = gate_verdict(
       evidence | (w.is_violated ? GATE_ERROR : 0u) | (w.is_confirmed ? GATE_REPLAYED : 0u) |
       (status != DD_FINE || w.needs_layout ? GATE_DOUBTED : 0u));

@@ -63,7 +63,8 @@ static bool is_open(const struct race *r, uint32_t question) {
  * needs a hidden value would count as false. */
 static bool suits(const struct racer *x, uint32_t question) {
   const struct claim *claim = x->race->options->question[question].claim;
-  return is_open(x->race, question) && (!hides(x) || claim == NULL || claim->condition == NULL);
+  return is_open(x->race, question) &&
+         (claim == NULL || (!claim->is_of_steps && (!hides(x) || claim->condition == NULL)));
 }
 
 static bool is_wanted(const struct racer *x, uint32_t question) {

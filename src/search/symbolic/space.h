@@ -3,6 +3,7 @@
 #ifndef CAIRN_SEARCH_SYMBOLIC_SPACE_H
 #define CAIRN_SEARCH_SYMBOLIC_SPACE_H
 
+#include "search/symbolic/bad_steps.h"
 #include "search/symbolic/count.h"
 #include "search/symbolic/graph.h"
 #include "search/symbolic/layers.h"
@@ -21,6 +22,7 @@ struct space {
   /* Set by space_open() and later calls. */
   struct saturation saturation;
   struct questions questions;
+  struct bad_steps bad_steps;
   struct route route;
   struct oracle oracle;
   struct graph graph;       /* for the late questions */

@@ -5,6 +5,8 @@
 
 static enum stepper_end run(const struct ts_stepper *s, struct path_request request,
                             struct stepper_path *path) {
+  if (request.leaf != NULL && request.leaf->test != NULL)
+    return request.leaf->test(request.leaf, path);
   return request.leaf != NULL ? s->test(s, request.leaf, path)
                               : s->follow(s, request.process, request.timeout, path);
 }

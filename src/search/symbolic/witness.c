@@ -28,8 +28,13 @@ static dd violations(struct witness *w, dd set, dd stuck, bool is_learned) {
   struct questions *q = &w->space->questions;
   if (w->question->kind == SYMBOLIC_CONDITIONS)
     return set_intersection(&w->space->d, set, w->space->failing);
-  if (!is_safety(w))
-    return questions_unsafe(q, set, w->question->claim);
+  if (!is_safety(w)) {
+    const struct claim *claim = w->question->claim;
+    const dd unsafe = questions_unsafe(q, set, claim);
+    return unsafe == DD_EMPTY && claim->is_of_steps
+               ? bad_steps_find(&w->space->bad_steps, set, stuck, claim)
+               : unsafe;
+  }
   dd found = questions_violating(q, set);
   if (found == DD_EMPTY && has_deadlocks(w) && is_learned)
     found = questions_deadlocks(q, set);
@@ -187,6 +192,7 @@ enum dd_status witness_find(struct witness *w) {
   struct space *s = w->space;
   struct route *p = &s->route;
   const bool looks = !s->options->is_breadth_first;
+  s->bad_steps.has_given_up = false;
   enum dd_status status = looks ? dd_run(&s->d, look, w) : DD_FINE;
   w->is_confirmed = w->question->omits_path;
   if (status != DD_FINE || (looks && !w->is_violated) || w->needs_layout || w->is_confirmed)
@@ -200,7 +206,7 @@ enum dd_status witness_find(struct witness *w) {
                                                     : s->d.work + RING_WORK,
                           !looks);
   w->is_violated |= p->is_found;
-  w->is_shortest = p->is_found && !s->count.omits_inner;
+  w->is_shortest = p->is_found && !s->count.omits_inner && !s->bad_steps.has_given_up;
   if (looks && status == DD_FINE && !p->is_found && w->successor == NULL) {
     memcpy(p->state, s->state, s->d.n_levels * sizeof *p->state);
     status = route_retrace(p, symbolic_must_yield(s->options) ? 2 * s->d.work : UINT64_MAX);

@@ -68,11 +68,19 @@ static void adopt(struct racer *x, struct dead_rules *rules) {
     dead_path_view(rules);
 }
 
+/* The rules know nothing of what a property reads after a step. */
+static bool asks_about_steps(const struct symbolic_options *o) {
+  for (uint32_t i = 0; i < o->n_questions; i++)
+    if (o->question[i].claim != NULL && o->question[i].claim->is_of_steps)
+      return true;
+  return false;
+}
+
 static bool is_due(const struct racer *x, bool is_last_chance) {
   const struct race *r = x->race;
   const uint64_t work = x->space->d.work;
   if (!r->options->zeroes || r->zeroing.has_guessed || r->error_lap != 0 ||
-      r->ts->shape->n_initial > 1)
+      r->ts->shape->n_initial > 1 || asks_about_steps(r->options))
     return false;
   return r->options->forces_zeroing ||
          ((work >= START_WORK || is_last_chance) && work < 2 * (uint64_t)START_WORK &&
