@@ -2,18 +2,16 @@
  *
  * cairn test: --claim none --property safety --expect verified
  *          The server may drop the request, but some process can always move.
- * cairn test: --claim answered --fairness weak --expect violated
- * cairn test: --fairness weak --property progress --expect violated
+ * cairn test: --claim answered --expect violated
+ * cairn test: --property progress --expect violated
  *          A formula finds the flaw, and so does a progress label.
- * cairn test: -D FIXED --claim answered --expect violated
- *          Without fairness, the heartbeat may take every step.
- * cairn test: -D FIXED --claim answered --fairness weak --expect verified
- * cairn test: -D FIXED --property progress --fairness weak --expect verified */
+ * cairn test: -D FIXED --claim answered --expect verified
+ * cairn test: -D FIXED --property progress --expect verified */
 chan requests = [1] of { bit };
 chan replies = [1] of { bit };
 bit beat;
 
-active proctype client() {
+active fair proctype client() {
   do
   :: requests!1;
 waits: replies?_;
@@ -21,7 +19,7 @@ progress: skip
   od
 }
 
-active proctype server() {
+active fair proctype server() {
 end:
   do
   :: requests?_ -> replies!1
@@ -31,7 +29,7 @@ end:
   od
 }
 
-active proctype heartbeat() {
+active fair proctype heartbeat() {
   do
   :: beat = !beat
   od

@@ -8,7 +8,7 @@ folder with models/, bench/ and examples/ and must not be refused; after "$" wha
 output, which must be the same but for times and bytes. In a block that is fenced as ```terminal, it runs on a terminal,
 and "..." stands for omitted lines. A line with names in capitals, as MODEL, is a
 synopsis. Everywhere, an option after "cairn COMMAND" is one of that command, `make` has the targets that are
-named, and files that are named are there. The tutorial shows the model that it names, and the examples of syntax.md verify; the one
+named, and files that are named are there. The tutorial shows the model that it names, and the examples of syntax.md and tla.md verify; the one
 in dve.md is read. The generated pages are what their scripts print, and options.md has every option of the table.
 Relative links lead to existing headings, and in the manual to files that are installed with it. docs/README.md links to
 every page. The pages beside the code have their links and names checked, and so has each page that the source names.
@@ -247,7 +247,7 @@ def check_models(checked, page, text):
         for shown in re.findall(r"```promela\n(.*?)```", text, re.DOTALL):
             if not any(shown in stage for stage in stages):
                 checked.fail(page, shown.split("\n")[0], "the excerpt is in none of the models")
-    if Path(page).name == "syntax.md":
+    if Path(page).name in ("syntax.md", "tla.md"):
         examples = re.findall(r"```promela\n(.*?)```", text, re.DOTALL)
         for shown in examples or ["no example"]:
             (checked.folder / "shown.pml").write_text(shown)

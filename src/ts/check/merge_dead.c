@@ -2,7 +2,8 @@
  *
  * After any event of another process, the same *local* steps must be enabled as before, and
  * both orders must lead to the same state. A local step must terminate and be invisible, and
- * under fairness it must leave the same other processes enabled.
+ * under fairness it must leave the same other processes enabled. Under stated fairness, the only
+ * condition that it may take, enable or disable is that of its own process.
  *
  * If the *dead* and *inert* slots of a state get random values, the same events must be
  * enabled, have the same faults, and lead to states that differ only in such slots. Constants
@@ -11,8 +12,10 @@
 #include "ts/check/merge_dead.h"
 
 #include "ts/check/checker.h"
+#include "ts/fairness.h"
 #include "ts/forward.h"
 #include "ts/list.h"
+#include "ts/movers.h"
 
 #include "base/bits.h"
 
@@ -251,13 +254,24 @@ static void check_alone(struct facts *f, struct ts_range local, const uint8_t *s
   }
 }
 
-/* Processes that share a bit only make the test weaker. */
-static uint64_t mover_bit(const struct facts *f, uint32_t action) {
-  return UINT64_C(1) << f->shape->action[action].mover[0].component % 64;
+/* The process of a step or, under stated fairness, the conditions that it enables. Those that
+ * share a bit only make the test weaker. */
+static uint64_t mover_bits(const struct facts *f, uint32_t action) {
+  const struct ts_mover *mover = f->shape->action[action].mover;
+  uint64_t bits = f->shape->fairness == NULL ? UINT64_C(1) << mover->component % 64 : 0;
+  for (uint32_t i = 0; i < mover->n_enabled; i++)
+    bits |= UINT64_C(1) << mover->condition[i] % 64;
+  return bits;
 }
 
-/* A bitmap of the processes that take part in any event of a state. `list` holds its
- * successors. */
+/* True if a mark of fairness on its option concerns the step. */
+static bool is_marked(const struct facts *f, uint32_t action) {
+  const struct ts_mover *mover = f->shape->action[action].mover;
+  return mover->n_taken > 0 &&
+         (mover->n_enabled == 0 || !f->shape->fairness->condition[*mover->condition].is_of_process);
+}
+
+/* The mover_bits() of all events of a state. `list` holds its successors. */
 static uint64_t enabled_in(struct facts *f, const struct list *list, const uint8_t *state,
                            uint32_t length) {
   uint32_t word[TRACE_WORDS];
@@ -266,15 +280,16 @@ static uint64_t enabled_in(struct facts *f, const struct list *list, const uint8
     const struct ts_event event = list->batch.edge[i].event;
     struct ts_trace trace = {.at = word, .capacity = TRACE_WORDS, .last = TS_NONE};
     struct ts_edge edge;
-    enabled |= mover_bit(f, event.action);
+    enabled |= mover_bits(f, event.action);
     ts_fire_traced(f->forward.inner, state, length, event, &edge, f->left, &trace);
     for (uint32_t at = trace.last; at < TRACE_WORDS - 3; at = word[at + 2])
-      enabled |= mover_bit(f, word[at + 3]);
+      if (word[at + 2] != TS_NONE && !movers_omit(f->shape, word[word[at + 2] + 3], word[at + 3]))
+        enabled |= mover_bits(f, word[at + 3]);
   }
   return enabled;
 }
 
-/* Checks that the local steps neither enable nor disable another process. */
+/* Checks that the local steps neither enable nor disable another process or condition. */
 static void check_fair(struct facts *f, struct ts_range local, const uint8_t *state,
                        uint32_t length) {
   const uint64_t before = enabled_in(f, &f->here, state, length);
@@ -284,9 +299,13 @@ static void check_fair(struct facts *f, struct ts_range local, const uint8_t *st
     if (!is_among(local, edge) || edge->kind == TS_MODEL_ERROR ||
         !fill(f, &f->then, next, edge->length, NULL))
       continue;
-    if ((before ^ enabled_in(f, &f->then, next, edge->length)) & ~mover_bit(f, local.first))
+    const uint32_t action = edge->event.action;
+    if (is_marked(f, action) ||
+        ((before ^ enabled_in(f, &f->then, next, edge->length)) & ~mover_bits(f, action)))
       complain(f, CHECK_MERGED,
-               "a step that would be merged decides whether another process is enabled:",
+               f->shape->fairness != NULL
+                   ? "a step that would be merged matters to a condition of fairness:"
+                   : "a step that would be merged decides whether another process is enabled:",
                edge->event.action, state);
   }
 }
