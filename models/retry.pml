@@ -1,8 +1,8 @@
 /* A sender repeats a message over a link that may lose it (docs/tasks/patterns.md#lossy-links).
  *
  * cairn test: --fail-vacuous --expect verified
- * cairn test: -D ANY_LOSS --expect violated
- *          Without the mark on its option, the link may lose every copy.
+ * cairn test: -D strongly= --expect violated
+ *          If its option is only weakly fair, the link may lose every copy.
  * cairn test: -D ONCE --expect violated
  *          The mark does not excuse a sender that never repeats its message. */
 chan link = [1] of { bit };
@@ -25,11 +25,7 @@ end:
   do
   :: link?_ ->
      if
-#ifdef ANY_LOSS
-     :: inbox!1
-#else
      :: strongly fair inbox!1
-#endif
      :: skip /* it loses the message */
      fi
   od
