@@ -93,8 +93,8 @@ void bad_step_write_json(const struct bad_step *b, struct json *json) {
   for (uint32_t i = 0; i < b->changes.n; i++) {
     json_open_object(json, NULL, true);
     json_put_string(json, "name", b->changes.at[i].name);
-    json_put_string(json, "old", b->changes.at[i].old);
-    json_put_string(json, "new", b->changes.at[i].now);
+    json_put_string(json, "from", b->changes.at[i].old);
+    json_put_string(json, "to", b->changes.at[i].now);
     json_close_object(json);
   }
   json_close_array(json);

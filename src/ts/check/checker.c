@@ -2,9 +2,11 @@
 #include "ts/check/checker.h"
 
 #include "base/bits.h"
+#include "ts/claim.h"
 
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 #include <xxhash.h>
 
 bool check_complain(struct check *check, const struct ts_event *event, const char *format,
@@ -117,6 +119,21 @@ static uint64_t add_label(uint64_t hash, uint64_t value, uint32_t fault) {
   return XXH3_64bits_withSeed(&label, sizeof label, hash);
 }
 
+/* Standing still shows little of what such a property reads, since `unchanged` is then true. */
+uint64_t check_step_labels(const struct ts *ts, const struct claim *claim,
+                           const uint8_t *state) {
+  const struct ts_code *code = ts_code(ts);
+  uint64_t row[TS_MAX_BYTES / 8];
+  uint32_t to_fault, from_fault;
+  if (!claim->is_of_steps || ts->memory != NULL || ts->shape->renamings != NULL)
+    return 0;
+  uint8_t *initial = memset(row, 0, ts_stride(ts->shape));
+  code->initial(ts, 0, initial);
+  const bool to = code->allows(ts, initial, state, claim->first_atom, &to_fault);
+  const bool from = code->allows(ts, state, initial, claim->first_atom, &from_fault);
+  return add_label(add_label(0, to, to_fault), from, from_fault);
+}
+
 uint64_t check_labels(const struct ts *ts, const uint8_t *state, uint32_t length) {
   const struct ts_code *code = ts_code(ts);
   uint64_t hash = 0;
@@ -130,6 +147,9 @@ uint64_t check_labels(const struct ts *ts, const uint8_t *state, uint32_t length
     const uint64_t value = code->letter(ts, state, length, i, 1, &fault);
     hash = add_label(hash, value, fault);
   }
+  for (uint32_t i = 0; i < ts->shape->n_claims; i++)
+    if (ts->shape->claim[i].is_of_steps)
+      hash = add_label(hash, check_step_labels(ts, &ts->shape->claim[i], state), TS_NONE);
   return hash;
 }
 

@@ -29,6 +29,10 @@ void check_describe(const struct ts_shape *, const char *what, uint32_t action,
  */
 bool check_find_unreached(const struct ts_notes *, const uint8_t *executed,
                           const uint8_t *reached, char text[CHECK_SENTENCE]);
+/* For a property of steps, a hash of its values on imagined steps between the first initial
+ * state and this one, which no invisible step changes. 0 for any other claim, and in a
+ * quotient. */
+uint64_t check_step_labels(const struct ts *, const struct claim *, const uint8_t *state);
 /* A hash of the values of all properties and atoms in a state, and of which fail. */
 uint64_t check_labels(const struct ts *, const uint8_t *state, uint32_t length);
 /* True if a model error is a limit of Cairn, or a lack of slots for processes or channels. */

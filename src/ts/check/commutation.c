@@ -12,6 +12,7 @@
 #include "base/array.h"
 #include "base/bits.h"
 #include "base/system/sort.h"
+#include "ts/check/checker.h"
 #include "ts/product/premises.h"
 
 #include <xxhash.h>
@@ -106,6 +107,7 @@ static uint64_t observe(const struct commutation *c, const uint8_t *state, uint3
     if (claim == NULL)
       continue;
     hash ^= premises_hash_letters(c->ts, claim, state, length, &seen[1]);
+    hash += check_step_labels(c->ts, claim, state);
     hash = XXH3_64bits_withSeed(seen, sizeof seen, hash);
   }
   for (; seen[0] < n; seen[0]++) {

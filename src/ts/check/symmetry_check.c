@@ -28,7 +28,7 @@ struct symmetry_check {
   const struct claim *claim;
   struct budget *budget;
   struct list own, renamed; /* the successors of s and of g(s) */
-  struct list states;       /* rows for s and g(s) */
+  struct list states;       /* rows for s, g(s) and a successor */
   struct list_poll poll;
   uint64_t random;
   struct symmetry_check_report report;
@@ -102,6 +102,36 @@ static bool has_same_moves(const struct ts *ts, const struct claim *claim, const
   return a == b || (has_moves(claim, a, b) && has_moves(claim, b, a));
 }
 
+/* True if the renaming keeps the value of a property of steps on each event in c->own. */
+static bool keeps_steps(struct symmetry_check *c, const struct claim *claim,
+                        const struct ts_renaming *r, uint32_t length) {
+  const struct ts *ts = c->forward.inner;
+  const struct ts_batch *own = &c->own.batch;
+  uint8_t *state = c->states.batch.rows, *image = state + own->stride;
+  uint8_t *next = image + own->stride;
+  for (uint32_t i = 0; claim->is_of_steps && i < own->n; i++) {
+    uint32_t fault;
+    if (own->edge[i].kind == TS_MODEL_ERROR || own->edge[i].length < length)
+      continue;
+    memcpy(next, list_row(&c->own, i), own->stride);
+    const bool holds = ts_code(ts)->allows(ts, state, next, claim->first_atom, &fault);
+    symmetry_rename(r, next, own->edge[i].length);
+    if (holds != (ts_code(ts)->allows(ts, image, next, claim->first_atom, &fault) != 0))
+      return false;
+  }
+  return true;
+}
+
+/* Tests the search's own claim, and those that may ride on it since they have its group. */
+static bool keeps_all_steps(struct symmetry_check *c, const struct ts_renaming *r,
+                            uint32_t length) {
+  const struct ts_shape *shape = c->forward.inner->shape;
+  for (uint32_t i = 0; i < shape->n_claims; i++)
+    if (shape->symmetry->group[i] == c->group && !keeps_steps(c, &shape->claim[i], r, length))
+      return false;
+  return true;
+}
+
 /* The youngest of the joined processes is another one in the renamed state, so only the length
  * that its removal leaves is compared. */
 static void forget_removals(struct ts_batch *b, uint32_t length) {
@@ -117,6 +147,8 @@ static const char *difference(struct symmetry_check *c, const struct ts_renaming
   struct ts_batch *own = &c->own.batch;
   const struct ts_symmetry *s = ts->shape->symmetry;
   const bool is_joining = s->removals != NULL && s->joined != TS_NONE;
+  if (!keeps_all_steps(c, r, length))
+    return "a property of steps";
   for (uint32_t i = 0; i < own->n; i++) {
     uint8_t *row = own->rows + i * own->stride;
     if (own->edge[i].kind == TS_MODEL_ERROR || (is_joining && own->edge[i].length < length))
@@ -208,7 +240,7 @@ struct ts *symmetry_check_open(const struct ts *inner, const struct ts_group *gr
   c->budget = budget;
   bool fine = list_open(&c->own, inner->shape, LIST, budget);
   fine &= list_open(&c->renamed, inner->shape, LIST, budget);
-  fine &= list_open(&c->states, inner->shape, 2, budget);
+  fine &= list_open(&c->states, inner->shape, 3, budget);
   c->own.poll = &c->poll;
   c->renamed.poll = &c->poll;
   if (fine)

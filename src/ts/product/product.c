@@ -17,7 +17,7 @@
 #include <string.h>
 
 /* The note of a system's event that violates a property of steps, until its row is finished. */
-enum { BREAKS_CLAIM = 1 };
+enum { BREAKS_CLAIM = UINT16_MAX };
 
 /* One call of successors(). */
 struct expansion {
@@ -112,8 +112,11 @@ static inline void finish_row(const struct expansion *s, uint32_t i, uint32_t k)
   const struct claim_edge *taken = &s->claim_edge[k];
   struct ts_edge *edge = &s->out->edge[s->out->n + i];
   uint8_t *row = row_at(s, i);
-  const uint32_t to = edge->note == BREAKS_CLAIM ? p->broken : taken->to;
-  edge->note = 0;
+  uint32_t to = taken->to;
+  if (edge->note == BREAKS_CLAIM) {
+    to = p->broken;
+    edge->note = 0;
+  }
   put_claim(row, to);
   edge->event.choice = edge->event.choice * p->max_edges + k;
   edge->length += PRODUCT_BYTES;

@@ -12,6 +12,10 @@
  * system's choice, k is the index of the automaton's edge among those of its state, and E is
  * product_max_edges().
  *
+ * An event that violates a property of steps leads to the claim's error state, though its
+ * choice names the edge that waits. If the property raises a model error, the event has that
+ * fault.
+ *
  * The automaton and its pairs read atoms of the system, which the product's ts_code.letter
  * evaluates too, under the same numbers. If one that they read cannot be evaluated, the
  * product state has a single event, which is a model error. The product has the system's

@@ -2,6 +2,7 @@
 #include "lang/lang.h"
 #include "lang/ltl/claim.h"
 #include "lang/promela/lower/lower.h"
+#include "lang/promela/parse/parser.h"
 
 #include <string.h>
 
@@ -112,7 +113,7 @@ static void add_as_spin(struct promela_lower *l, const struct language_options *
                         const struct promela_formula *formula) {
   const char *name = arena_printf(l->arena, "%s" CLAIM_AS_SPIN, formula->name), *why = NULL;
   struct claim claim;
-  if (o->n_claims == 0 || !is_chosen(o, name))
+  if (o->n_claims == 0 || !is_chosen(o, name) || promela_is_of_steps(formula->formula))
     return;
   const enum premises_use use = lower_has_accept_labels(l) ? PREMISES_IGNORED : o->premises;
   const bool fits =

@@ -123,7 +123,9 @@ struct promela_expr {
   struct promela_expr *a, *b, *c;
   struct promela_exprs arguments;
   struct promela_expr *priority;
-  const char *text, *precondition; /* CONST: `text` is _pid or _priority in a claim, or NULL */
+  /* CONST: `text` is _pid or _priority in a claim, or NULL. In a remote reference and its b, it
+   * is the name after the sign, which is resolved only at the end. */
+  const char *text, *precondition;
 };
 
 /* The operator of the IR, or IR_CONST if the expression has none. */

@@ -87,7 +87,7 @@ static void put_expr(struct writer *w, const struct promela_expr *e) {
   case PROMELA_VARIABLE:
   case PROMELA_FIELD:
     put_between(w, "", e->b, ".");
-    put(w, e->variable->name);
+    put(w, e->variable != NULL ? e->variable->name : e->text);
     put_between(w, "[", e->a, "]");
     for (uint32_t i = 0; i < e->arguments.n; i++)
       put_between(w, "[", e->arguments.at[i], "]");
@@ -107,8 +107,7 @@ static void put_expr(struct writer *w, const struct promela_expr *e) {
   case PROMELA_REMOTE_VAR:
     put(w, e->proctype->name);
     put_between(w, "[", e->a, "]");
-    put(w,
-        e->kind == PROMELA_REMOTE_LABEL ? arena_printf(w->arena, "@%s", e->label->name) : "");
+    put(w, e->kind == PROMELA_REMOTE_LABEL ? arena_printf(w->arena, "@%s", e->text) : "");
     put_between(w, ":", e->b, "");
     break;
   case PROMELA_UNCHANGED:

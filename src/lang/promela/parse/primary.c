@@ -157,6 +157,7 @@ static struct promela_expr *parse_remote(struct promela_parser *p, struct promel
   struct promela_expr *e =
       promela_new_expr(p, is_label ? PROMELA_REMOTE_LABEL : PROMELA_REMOTE_VAR, begin);
   e->proctype = name->proctype;
+  e->text = inner->text = field->text;
   e->a = pid;
   e->b = is_label ? NULL : inner;
   e->height = 1 + (pid != NULL && pid->height > inner->height ? pid->height : inner->height);
