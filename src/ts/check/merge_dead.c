@@ -2,8 +2,8 @@
  *
  * After any event of another process, the same *local* steps must be enabled as before, and
  * both orders must lead to the same state. A local step must terminate and be invisible, and
- * under fairness it must leave the same other processes enabled. Under stated fairness, the only
- * condition that it may take, enable or disable is that of its own process.
+ * under fairness it must leave the same other processes enabled. Under stated fairness, the
+ * only condition that it may take, enable or disable is that of its own process.
  *
  * If the *dead* and *inert* slots of a state get random values, the same events must be
  * enabled, have the same faults, and lead to states that differ only in such slots. Constants
@@ -268,7 +268,8 @@ static uint64_t mover_bits(const struct facts *f, uint32_t action) {
 static bool is_marked(const struct facts *f, uint32_t action) {
   const struct ts_mover *mover = f->shape->action[action].mover;
   return mover->n_taken > 0 &&
-         (mover->n_enabled == 0 || !f->shape->fairness->condition[*mover->condition].is_of_process);
+         (mover->n_enabled == 0 ||
+          !f->shape->fairness->condition[*mover->condition].is_of_process);
 }
 
 /* The mover_bits() of all events of a state. `list` holds its successors. */
@@ -283,7 +284,8 @@ static uint64_t enabled_in(struct facts *f, const struct list *list, const uint8
     enabled |= mover_bits(f, event.action);
     ts_fire_traced(f->forward.inner, state, length, event, &edge, f->left, &trace);
     for (uint32_t at = trace.last; at < TRACE_WORDS - 3; at = word[at + 2])
-      if (word[at + 2] != TS_NONE && !movers_omit(f->shape, word[word[at + 2] + 3], word[at + 3]))
+      if (word[at + 2] != TS_NONE &&
+          !movers_omit(f->shape, word[word[at + 2] + 3], word[at + 3]))
         enabled |= mover_bits(f, word[at + 3]);
   }
   return enabled;
