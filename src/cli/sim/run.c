@@ -209,7 +209,7 @@ bool sim_take(struct sim *s, uint32_t i, bool *failed) {
     return true;
   if (s->shows_steps && is_accepting(s, edge->event))
     printf("      (the claim accepts if this happens again and again%s)\n",
-           s->ts->shape->product_of->n_pairs > 0 ? ", and its premises are met" : "");
+           claim_has_premises(s->ts->shape->product_of) ? ", and its premises are met" : "");
   if (s->shows_steps && holder != TS_NONE && s->events.input == NULL)
     puts("      (the atomic sequence goes on)");
   if (!push_state(s, row, (struct sim_entry){edge->length, holder}))
