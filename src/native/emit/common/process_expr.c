@@ -253,10 +253,12 @@ static void enabled(struct emit *e, const struct emit_context *in, const struct 
   text_printf(&e->expr, "t%u", result);
 }
 
-static void pc_value(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
+static uint32_t pc_value(struct emit *e, const struct emit_context *in,
+                         const struct ir_expr *x) {
   char number[24];
   emit_spill_operand(e, in, x->a, number, sizeof number);
   text_printf(&e->expr, "location_of(%s, %s)", in->now, number);
+  return 2;
 }
 
 /* Prints a test of the whole state: nothing can move (`timeout` in a claim), some process is at
@@ -279,11 +281,13 @@ static uint32_t c_expr(struct emit *e, const struct emit_context *in, const stru
   return 0;
 }
 
-static void old_value(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
+static uint32_t old_value(struct emit *e, const struct emit_context *in,
+                          const struct ir_expr *x) {
   struct emit_context before = *in;
   before.is_old = true;
   before.now = before.work = EMIT_OLD;
   emit_operand(e, &before, x->a);
+  return 1;
 }
 
 uint32_t emit_special(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
@@ -312,8 +316,7 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
     located(e, in, x);
     return 3;
   case IR_PC_VALUE:
-    pc_value(e, in, x);
-    return 2;
+    return pc_value(e, in, x);
   case IR_ENABLED:
     enabled(e, in, x);
     return 2;
@@ -341,8 +344,7 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
   case IR_C_EXPR:
     return c_expr(e, in, x);
   case IR_OLD:
-    old_value(e, in, x);
-    return 1;
+    return old_value(e, in, x);
   default:
     text_puts(&e->expr, "0");
     return 0;
