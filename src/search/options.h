@@ -242,6 +242,12 @@ struct search_observer {
   /* Those of the conditions that are false in a state. Called by several threads at once. */
   uint64_t (*test)(const void *context, uint64_t conditions, const uint8_t *state,
                    uint32_t length);
+  /* The conditions that concern a state's events. They are tested by test_events() instead,
+   * when the state is expanded. `all` has all of these events from row `from` on, or is NULL.
+   */
+  uint64_t of_events;
+  uint64_t (*test_events)(const void *context, uint64_t conditions, const uint8_t *state,
+                          uint32_t length, const struct ts_batch *all, uint32_t from);
   /* Receives the path to such a state, whose `initial` is TS_NONE if it could not be made, and
    * the statistics so far. Called in the caller's thread, and before the next checkpoint. */
   void (*report)(void *context, uint32_t condition, const struct search_trail *,

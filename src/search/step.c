@@ -261,12 +261,17 @@ bool step_fire(struct worker *w, struct open *open) {
   struct rows *rows = open->into;
   uint32_t from = rows->batch.n;
   bool root = open->number == STORE_NONE, more = false;
+  const bool observes = s->watched != 0 &&
+                        (s->watched & s->options->observer->of_events) != 0 && !root &&
+                        (open->ahead || open_is_unfired(open));
   if (__builtin_expect(s->options->limit.deep.allows != NULL, 0) && !root)
     search_check_deep(s, w->stats.stored, open->depth);
   if (!root && s->max_depth != 0 && open->depth >= s->max_depth)
     more = fire_at_depth_limit(w, open);
   else
     more = root ? fire_root(w, open) : fire_state(w, open);
+  if (observes)
+    worker_observe_events(w, open, from, more);
   if (w->reducer.reports_fired && !root)
     worker_reduction_fired(w, open, from, !more);
   if (s->options->order.siblings != SEARCH_AS_FIRED)

@@ -235,6 +235,9 @@ def check_threads_and_checkpoints(t):
     t.environment["CAIRN_CPUS"] = "2"
     for words in ["--threads", "2", "--plan", "none"], ["--threads", "2", "--reduce", "auto"], ["--order", "dfs", "--store", "tree"]:
         assert t.check("m.pml", *words, status=1)["error"]["step"]["changes"][0]["to"] == "58"
+    for words in [["--threads", "2"], ["--order", "dfs"], ["--reduce", "auto", "--threads", "1"], ["--claim", "small", "--claim", "grows"]]:
+        done = t.run("check", "m.pml", "--engine", "explicit", *words, status=1)
+        assert "grows does not hold after 178 steps" in done.stdout, (words, done.stdout)
     t.run("check", "m.pml", "--claim", "grows", "--plan", "none", "--checkpoint", "saved,0.000001", "--max-visits", "300", status=3)
     assert t.check("m.pml", "--claim", "grows", "--plan", "none", "--resume", "saved", status=1)["error"]["length"] == 178
 

@@ -107,6 +107,30 @@ static uint64_t find_refuted(const void *attempt, uint64_t watched, const uint8_
   return (refuted & r->exchanged ? refuted | r->exchanged : refuted) & watched;
 }
 
+/* Likewise for properties of steps, which need the successors before they are renamed. */
+static uint64_t find_refuted_by_events(const void *attempt, uint64_t watched,
+                                       const uint8_t *state, uint32_t length,
+                                       const struct ts_batch *all, uint32_t from) {
+  const struct attempt *a = attempt;
+  const struct riders *r = &a->riders;
+  const uint32_t prefix = r->is_of_product ? PRODUCT_BYTES : 0;
+  const bool is_usable = all != NULL && a->system.base->shape->renamings == NULL;
+  struct ts_batch own;
+  uint64_t refuted = 0;
+  if (is_usable)
+    own = (struct ts_batch){.edge = all->edge + from,
+                            .rows = all->rows + from * all->stride + prefix,
+                            .stride = all->stride,
+                            .n = all->n - from};
+  for (; watched != 0; watched &= watched - 1) {
+    const int i = __builtin_ctzll(watched);
+    if (!invariant_allows(r->model, r->claim[i], state + prefix, length - prefix,
+                          is_usable ? &own : NULL))
+      refuted |= UINT64_C(1) << i;
+  }
+  return refuted;
+}
+
 /* NULL if memory ran out. */
 static struct sharing_witness *new_witness(struct budget *budget,
                                            const struct search_trail *trail) {
@@ -190,17 +214,22 @@ static uint64_t find_exchanged(const struct attempt *a, struct riders *r) {
   return bits_count(r->exchanged) == n ? 0 : r->exchanged;
 }
 
+static uint64_t riders_of_steps(const struct riders *r) {
+  uint64_t found = 0;
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    if ((r->all >> i & 1) && r->claim[i]->is_of_steps)
+      found |= UINT64_C(1) << i;
+  return found;
+}
+
 /* The riders that cannot share a renaming search, since they or their carrier are properties of
  * steps with a group of their own. */
 static uint64_t find_parted(const struct attempt *a, const struct riders *r) {
   const struct ts_shape *shape = a->system.base->shape;
-  uint64_t parted = 0;
   if (shape->renamings == NULL || !a->variant->loaded->ts->shape->symmetry->parts_steps)
     return 0;
-  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
-    if ((r->all >> i & 1) && r->claim[i]->is_of_steps)
-      parted |= UINT64_C(1) << i;
-  return shape->product_of != NULL && shape->product_of->is_of_steps ? r->all : parted;
+  return shape->product_of != NULL && shape->product_of->is_of_steps ? r->all
+                                                                     : riders_of_steps(r);
 }
 
 bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
@@ -224,6 +253,8 @@ bool sharing_attach(struct job_tasks *tasks, struct attempt *a, uint64_t all,
   set_alone(tasks, carrier, lost);
   r->observer = (struct search_observer){.watched = watched & r->all & ~lost,
                                          .test = find_refuted,
+                                         .of_events = riders_of_steps(r),
+                                         .test_events = find_refuted_by_events,
                                          .report = note_refuted,
                                          .context = a};
   a->search.observer = &r->observer;

@@ -101,17 +101,34 @@ static void report_observed(struct search *s, uint64_t failed,
 void worker_observe(struct worker *w, const struct rows *rows, uint32_t from, uint32_t to) {
   struct search *s = w->search;
   const struct search_observer *observer = s->options->observer;
-  for (uint32_t i = from; i < to && s->watched != 0; i++) {
+  for (uint32_t i = from; i < to && (s->watched & ~observer->of_events) != 0; i++) {
     const struct ts_edge *edge = &rows->batch.edge[i];
     if (rows->answer[i] != STORE_NEW)
       continue;
     const uint8_t *row = rows->batch.rows + i * rows->batch.stride;
-    const uint64_t failed = observer->test(observer->context, s->watched, row, edge->length);
+    const uint64_t failed =
+        observer->test(observer->context, s->watched & ~observer->of_events, row, edge->length);
     s->watched &= observer->repeats ? UINT64_MAX : ~failed;
     if (failed != 0)
       report_observed(s, failed,
                       &(struct search_found){.number = rows->pred[i], .event = edge->event});
   }
+}
+
+void worker_observe_events(struct worker *w, const struct open *open, uint32_t from,
+                           bool more) {
+  struct search *s = w->search;
+  const struct search_observer *observer = s->options->observer;
+  const struct reducer *r = &w->reducer;
+  const bool has_all = !more && r->secondary == NULL &&
+                       (r->uses_por ? r->outcome < POR_REDUCED : r->reduction == NULL);
+  const uint64_t failed =
+      observer->test_events(observer->context, s->watched & observer->of_events, open->row,
+                            open->length, has_all ? &open->into->batch : NULL, from);
+  s->watched &= ~failed;
+  if (failed != 0)
+    report_observed(
+        s, failed, &(struct search_found){.number = open->number, .event = {TS_NONE, TS_NONE}});
 }
 
 /* Discards requests that the model's code made, with putrail(), while events were fired for

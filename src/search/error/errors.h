@@ -24,6 +24,8 @@ static inline bool search_is_decided(const struct search *s) {
 bool worker_count_error(struct worker *);
 /* Tests the observer's conditions in the new states among rows [from, to). */
 void worker_observe(struct worker *, const struct rows *, uint32_t from, uint32_t to);
+/* Tests those about events, in a state whose first firing has given the rows from `from` on. */
+void worker_observe_events(struct worker *, const struct open *, uint32_t from, bool more);
 /* Pass the trail of the error just counted to trails.write, if the options ask for that. */
 void search_emit_error(struct search *, const struct search_error *,
                        const struct search_found *);

@@ -163,7 +163,7 @@ void trace_error(struct team *t) {
 
 /* Collective: reports one condition, with the path to the witness of the lowest partition. Only
  * rank 0 makes the path. The witness, a state in which the condition is false, is noted on
- * arrival as in trace_error(). */
+ * arrival as in trace_error(), or like a deadlock if the condition concerns its events. */
 static void trace_witness(struct team *t, uint32_t condition) {
   const struct search_observer *observer = t->whole.options->observer;
   struct search_trail trail = {.initial = TS_NONE};
@@ -175,9 +175,12 @@ static void trace_witness(struct team *t, uint32_t condition) {
   if (team_partition(t, i) != NULL)
     at = team_partition(t, i)->witness[condition];
   transport_merge(&t->transport, &at, sizeof at);
-  if (t->whole.options->parents && trace_stem(t, at.event.action, at.number, 1, &path) &&
+  const bool has_arrived = !(observer->of_events >> condition & 1);
+  if (t->whole.options->parents &&
+      trace_stem(t, has_arrived ? at.event.action : i, at.number, 1, &path) &&
       t->transport.first == 0) {
-    path.event[path.n++] = at.event;
+    path.event[path.n] = at.event;
+    path.n += has_arrived ? 1 : 0;
     if (trace_follow(t, &path))
       trail =
           (struct search_trail){path.event[0].choice, (uint32_t)path.n - 1, 0, path.event + 1};

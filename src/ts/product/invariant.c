@@ -97,6 +97,24 @@ uint32_t invariant_wait_on(const struct claim *claim, uint64_t letter) {
   return found;
 }
 
+static uint32_t wait_in_state(const struct ts *model, const struct claim *claim,
+                              const uint8_t *state, uint32_t length) {
+  uint32_t fault = TS_NONE;
+  const uint64_t letter = claim_letter_at(model, claim, claim->initial, state, length, &fault);
+  return fault == TS_NONE ? invariant_wait_on(claim, letter) : TS_NONE;
+}
+
+static bool allows_rows(const struct ts *model, const struct claim *claim, const uint8_t *state,
+                        const struct ts_batch *batch) {
+  const struct ts_code *code = ts_code(model);
+  uint32_t fault;
+  for (uint32_t i = 0; i < batch->n; i++)
+    if (batch->edge[i].kind != TS_MODEL_ERROR &&
+        !code->allows(model, state, batch->rows + i * batch->stride, claim->first_atom, &fault))
+      return false;
+  return true;
+}
+
 /* True if every event of the state that has a successor satisfies the claim's atom. */
 static bool allows_events(const struct ts *model, const struct claim *claim,
                           const uint8_t *state, uint32_t length) {
@@ -110,22 +128,25 @@ static bool allows_events(const struct ts *model, const struct claim *claim,
                            .tick = guard_tick_overdue,
                            .keeps_names = 1};
   struct ts_events events = ts_events_of(model, state, length, &batch);
-  const struct ts_code *code = ts_code(model);
-  for (uint32_t fault; ts_events_next(&events);)
-    if (events.edge->kind != TS_MODEL_ERROR &&
-        !code->allows(model, state, events.row, claim->first_atom, &fault))
+  while (ts_events_next_batch(&events))
+    if (!allows_rows(model, claim, state, &batch))
       return false;
   return !ts_events_are_stopped(&events);
 }
 
 uint32_t invariant_wait(const struct ts *model, const struct claim *claim, const uint8_t *state,
                         uint32_t length) {
-  uint32_t fault = TS_NONE;
-  const uint64_t letter = claim_letter_at(model, claim, claim->initial, state, length, &fault);
-  const uint32_t edge = fault == TS_NONE ? invariant_wait_on(claim, letter) : TS_NONE;
+  const uint32_t edge = wait_in_state(model, claim, state, length);
   return edge != TS_NONE && claim->is_of_steps && !allows_events(model, claim, state, length)
              ? TS_NONE
              : edge;
+}
+
+bool invariant_allows(const struct ts *model, const struct claim *claim, const uint8_t *state,
+                      uint32_t length, const struct ts_batch *all) {
+  return wait_in_state(model, claim, state, length) != TS_NONE &&
+         (all != NULL ? allows_rows(model, claim, state, all)
+                      : allows_events(model, claim, state, length));
 }
 
 /* ---- views ---- */

@@ -29,6 +29,10 @@ uint32_t invariant_wait(const struct ts *model, const struct claim *, const uint
                         uint32_t length);
 /* Likewise for a letter whose atoms are all defined. */
 uint32_t invariant_wait_on(const struct claim *, uint64_t letter);
+/* True if the state is safe for a property of steps. Unless `all` is NULL, it has the model's
+ * successors of the state, not renamed, which saves generating them. */
+bool invariant_allows(const struct ts *model, const struct claim *, const uint8_t *state,
+                      uint32_t length, const struct ts_batch *all);
 
 /* Wraps `system`, which is the model or a product of it, so that partial order reduction also
  * preserves the atoms of these claims. The system must have its facts (shape->control). */
