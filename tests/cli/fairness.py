@@ -157,11 +157,6 @@ def check_hundreds_of_conditions(t):
         assert verdicts(t, busy % mark, 1, ways=WAYS[:3])["cycle"]["length"] >= 200
 
 
-def check_too_many_conditions_are_inconclusive(t):
-    text = "bool done; active [5] proctype P() { do :: any (i : 1 .. 1000) fair done = true od }" + FINISHES
-    assert "4,096 conditions of fairness" in report(t, text, status=3)
-
-
 @large
 def check_a_checkpoint_resumes(t):
     model = str(Path(t.source) / "tests" / "protocols" / "allocator.pml")
@@ -210,6 +205,13 @@ def check_options_that_conflict(t):
 
 
 # ---- reports ----
+
+def check_other_languages_are_advised_an_option(t):
+    text = "byte x; process P { state a; init a; trans a -> a {}; }\n" \
+           "process Q { state a, b; init a; trans a -> b { effect x = 1; }; } system async;"
+    said = t.run("check", t.file("m.dve", text), "--ltl", "<> (x == 1)", status=1).stdout
+    assert "this run is unfair: --fairness weak excludes it" in said, said
+
 
 def check_a_proof_lists_its_conditions(t):
     said = t.run("check", str(Path(t.source) / "tests" / "protocols" / "allocator.pml")).stdout

@@ -49,7 +49,8 @@ def check_a_weakly_fair_cycle_is_found_when_it_closes(t):
     sender = f"active proctype Sender() {{ do :: r!1 {COUNTERS} od }}\n"
     answer = fair_violation(t, HUGE + receiver + sender, "weak", 1000)
     assert answer["states"]["stored"] == 2
-    assert answer["cycle"] == {"length": 1, "idle": [], "blocked": [], "excluded_by": None}
+    assert answer["cycle"] == {"length": 1, "idle": [], "blocked": [], "excluded_by": None, "stops": False,
+                               "advice": None}
 
 
 def check_a_strongly_fair_cycle_is_found_in_a_large_component(t):
@@ -134,20 +135,22 @@ def check_a_lasso_says_who_never_moves(t):
         only Busy[3] moves
         Ready[1] never moves, although it could in every state
         Often[2] never moves, although it could in 1 of the 2 states
-      this run is unfair: --fairness weak excludes it
+      this run is unfair to Ready. Does the real system guarantee that it moves? \
+If so, write 'fair proctype Ready', or mark some of its options. --fairness weak would force every process.
       blocked throughout (with the values after step 0)
         Blocked[0] waits at m.pml:2: go is false
 """ in done.stdout, done.stdout
     cycle = t.check("m.pml", "--claim", "served", status=1)["cycle"]
+    assert cycle.pop("advice").startswith("this run is unfair to Ready.")
     assert [w["process"] for w in cycle.pop("blocked")] == ["Blocked[0]"] and cycle == {
-        "length": 2, "excluded_by": "weak",
+        "length": 2, "excluded_by": "weak", "stops": False,
         "idle": [{"process": "Blocked[0]", "enabled": 0, "ended": False},
                  {"process": "Ready[1]", "enabled": 2, "ended": False},
                  {"process": "Often[2]", "enabled": 1, "ended": False}]}
     done = t.run("check", "m.pml", "--claim", "served", "--fairness", "strong", status=1)
-    assert "Often[2] waits at m.pml:4" in done.stdout and "excludes" not in done.stdout, done.stdout
+    assert "Often[2] waits at m.pml:4" in done.stdout and "unfair" not in done.stdout, done.stdout
     done = t.run("check", semaphore(t), "--claim", "nostarve", "--fairness", "weak", "--force", status=1)
-    assert "weakly fair, but strongly unfair: --fairness strong excludes it" in done.stdout, done.stdout
+    assert "write 'strongly fair proctype" in done.stdout, done.stdout
 
 
 @large
@@ -356,7 +359,7 @@ def check_an_option_that_is_never_taken_is_named(t):
     assert untaken(t, model % "a = 0 :: b = 1\n:: done = 1; break") == [("P[0]", 3, "done = 1")]
     out = t.run("trail", "m.pml").stdout
     assert "P[0] never takes the option at m.pml:3, although it could in every state:\n          done = 1\n" \
-        "      hint: fairness applies to processes, not to their options." in out, out
+        "      hint: does the real system guarantee that the option at line 3 is taken in the end?" in out, out
     t.run("trail", "m.pml", "--html", "m.html")
     assert '"untaken"' in (t.folder / "m.html").read_text()
     assert untaken(t, model % "atomic { a = 0; if :: skip\n:: !b -> done = 1 fi }") == [("P[0]", 3, "!b")]

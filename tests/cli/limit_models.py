@@ -291,6 +291,11 @@ def premises(n):
     return WHEEL + "ltl f { ((" + ") && (".join(groups) + ")) -> (" + each(64, "[] (x != 10 + @)", " && ") + ") }\n"
 
 
+def fair_conditions(n):
+    return (f"bool done; active proctype P() {{ do :: any (i : 1 .. {n}) fair done = true od }}\n"
+            "ltl f { <> done }\n")
+
+
 def eventualities(n):
     """The negation has n of them, over fewer propositions. Under `&&`, they are no premises."""
     many = " || ".join(f"<> [] {'!' * (i % 2)}(x != 10 + {i // 2})" for i in range(n))

@@ -536,7 +536,8 @@ def check_the_leading_violation_comes_first_with_its_cause(t):
         "verdict": "violated", "model": e.uri("m.pml"), "trail": str(t.folder / "m.safety.trail")}
     shown = e.shown("m.pml")
     assert shown[0][:2] == (44, ERROR) and shown[0][2].split("\n")[1] == "  where v = 2, applied[2] = 0", shown
-    assert [d[2] for d in shown if d[0] == 103][0].endswith("; --fairness weak excludes this run"), shown
+    starved = [d[2] for d in shown if d[0] == 103][0]
+    assert starved.endswith("; weak fairness to all processes excludes this run"), shown
     debug = [x for x in e.at("codeLens", "m.pml") if x["command"]["command"] == "cairn.debug"][0]
     assert debug["range"]["start"]["line"] == 43 and debug["command"]["arguments"][1].endswith("m.safety.trail")
     assert "inbox[_pid]?update, v (m.pml:41)" in shown[0][2], shown

@@ -289,8 +289,8 @@ void outcome_print_checked(const struct outcome *run, FILE *out) {
   if (run->result == NULL || run->system == NULL || run->n_answers > 0)
     return;
   print_checked(run, out);
-  fairness_print(run, "fairness    ", out);
   outcome_print_not_checked(run, "not checked ", false, out);
+  fairness_print(run, "fairness    ", out);
 }
 
 void outcome_note_deadlocks(const struct outcome *run, const char *prefix, FILE *out) {

@@ -28,23 +28,31 @@ static bool is_first_starved(const struct cycle *cycle, const struct cycle_idler
   return false;
 }
 
-static const char *advise_process(const struct cycle *cycle, struct arena *arena) {
+/* The end of the sentence "write 'fair". */
+static const char *place_of(const struct roster *types, struct arena *arena) {
+  const char *first = types->range[0].first;
+  return types->n > 1 ? "' before its proctype"
+                      : arena_printf(arena, " %s%s'",
+                                     strcmp(first, "init") == 0 ? "" : "proctype ", first);
+}
+
+static const char *advise_process(const struct ts_shape *shape, const struct cycle *cycle,
+                                  struct arena *arena) {
+  const char *strongly = cycle->excluded_by == SEARCH_STRONG ? "strongly " : "";
   struct roster types = {0};
   for (uint32_t i = 0; i < cycle->n_idle; i++)
     if (is_first_starved(cycle, &cycle->idle[i]))
       roster_add(&types, ts_written_type(cycle->idle[i].owner));
-  const char *first = types.range[0].first;
-  return arena_printf(
+  const char *advice = arena_printf(
       arena,
-      "this run is unfair to %s. Does the real system guarantee that %s? If so, "
-      "write '%sfair %s%s', or mark only some options with ':: %sfair'.",
-      roster_text(&types).at, types.n == 1 ? "it moves" : "one of them moves",
-      cycle->excluded_by == SEARCH_STRONG ? "strongly " : "",
-      strcmp(first, "init") == 0 && types.n == 1 ? "" : "proctype",
-      types.n > 1                  ? ""
-      : strcmp(first, "init") == 0 ? first
-                                   : arena_printf(arena, " %s", first),
-      cycle->excluded_by == SEARCH_STRONG ? "strongly " : "");
+      "this run is unfair to %s. Does the real system guarantee that %s? If so, write "
+      "'%sfair%s, or mark some of its options.",
+      roster_text(&types).at, types.n == 1 ? "it moves" : "one of them moves", strongly,
+      place_of(&types, arena));
+  return shape->fairness != NULL
+             ? advice
+             : arena_printf(arena, "%s --fairness %s would force every process.", advice,
+                            cycle_fairness_name(cycle->excluded_by));
 }
 
 static const char *advise_option(const struct cycle *cycle, struct arena *arena) {
@@ -65,5 +73,5 @@ const char *unfairness_advise(const struct ts_shape *shape, const struct cycle *
     return NULL;
   return !ts_may_state_fairness(shape) ? advise_command(cycle)
          : cycle->untaken.n > 0        ? advise_option(cycle, arena)
-                                       : advise_process(cycle, arena);
+                                       : advise_process(shape, cycle, arena);
 }

@@ -159,9 +159,9 @@ const bool *oracle_movers(struct oracle *o, struct ts_event event) {
   if (path == NULL)
     movers_of_event(o->movers, o->row, o->length, event, note_mover, o);
   for (uint32_t i = 0; path != NULL && i < path->n; i++) {
-    const uint32_t *action = &o->step.at[path->first + i];
-    if (i == 0 || !movers_omit(o->ts->shape, action[-1], *action))
-      movers_of_action(o->movers, *action, note_mover, o);
+    const uint32_t at = path->first + i;
+    if (i == 0 || !movers_omit(o->ts->shape, o->step.at[at - 1], o->step.at[at]))
+      movers_of_action(o->movers, o->step.at[at], note_mover, o);
   }
   return o->moves;
 }
