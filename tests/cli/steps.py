@@ -4,6 +4,7 @@
     steps.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 """
 
+import re
 import sys
 
 from harness import large, main
@@ -217,16 +218,16 @@ def check_riders(t):
 
 @large
 def check_riders_under_symmetry(t):
-    """Representatives have their levels sorted, so the one process that wraps is not always P[0] there."""
     text = """byte level[3], pad;
-active [3] proctype P() { do :: d_step { level[_pid] < 59 -> level[_pid]++ } :: d_step { level[_pid] == 59 && %s -> level[_pid] = 58 } od }
+active [3] proctype P() { end: do :: d_step { level[_pid] < 49 && pad != 3 -> level[_pid]++ } od }
 active proctype Pad() { do :: pad = (pad + 1) %% 8 od }
-ltl small { [] forall (i in P) { level[i] < 60 } }
+ltl small { [] forall (i in P) { level[i] < 50 } }
 ltl p { [] (%s) }"""
-    lone = "count (i in P) { level[i] == 59 } == 1 && forall (i in P) { level[i] > 40 }"
-    for formula in "level[0] >= old(level[0])", "level[2] >= old(level[2])", "forall (i in P) { level[i] >= old(level[i]) }":
-        done = t.run("check", t.file("m.pml", text % (lone, formula)), "--reduce", "auto", "--no-deadlock", status=1)
-        assert "ltl p does not hold after 142 steps" in done.stdout, done.stdout
+    for formula, shares in ("count (i in P) { !unchanged(level[i]) } <= 1", True), ("level[0] >= old(level[0])", False):
+        report = t.run("check", t.file("m.pml", text % formula), "--engine", "explicit").stdout
+        counts = dict(re.findall(r"(?m)^(safety|ltl p) +verified: no error in ([\d,]+) states", report))
+        assert counts["safety"] == "176,800" and (counts["ltl p"] == counts["safety"]) == shares, report
+        assert ("2 claims shared a search" in report) == shares, report
 
 
 @large
