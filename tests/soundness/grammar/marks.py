@@ -18,9 +18,9 @@ from marks_oracle import Graph, TooLarge, evaluate
 from model import Model
 from searches import Failure
 
-MIN_STATES, MAX_STATES = 4, 250
+MIN_STATES, MAX_STATES = 6, 200
 CANDIDATES = 14  # formulas of each kind, for one model
-SHRINK_TRIES = 600
+TRIES, SHRINK_TRIES = 8, 600
 MIN_SHARES = {"formula verified": 0.6, "formula violated": 0.6, "step verified": 0.3, "step violated": 0.3,
               "wrong under no conditions": 0.3, "wrong under no stops": 0.1, "wrong under all strong": 0.02,
               "merged": 0.03, "cleared": 0.1, "symmetry": 0.02}
@@ -39,7 +39,7 @@ def observed(r, tree, graph):
     terms = ["x", "y", "n", "w", "a[0]", "a[0] + a[1]" + " + a[2]" * (tree.width > 2)]
     terms += ["len(c)"] * bool(tree.capacity) + [f"{process}:{name}" for process in remote for name in "lm"]
     atoms = [f"{term} {sign} {value}" for term in terms for sign in ("==", "!=") for value in "01"]
-    atoms += [f"{process}@L" for process in remote] * 2
+    atoms += [f"{process}@L" for process in remote] * 2 + ["w == 0", "w == 1"] * 4
     return [[e for e in group if len({evaluate(e, names) for names in graph.names}) > 1] for group in (atoms, terms)]
 
 
@@ -49,24 +49,26 @@ def wrong_readings(graph, formula, verdict):
     return [reading for reading in readings if graph.holds(formula, reading) != verdict]
 
 
-def chosen_formulas(r, graph, atoms, terms):
-    """A formula that holds, one that fails, and a property of steps. If that fails, few steps violate it."""
+def temporal_formulas(r, graph, atoms):
+    """A formula that holds and one that fails, if there are such, and the readings under which they are wrong."""
     ranked = {True: [], False: []}
     for formula in dict.fromkeys(marks_models.temporal(r, atoms) for _ in range(CANDIDATES)):
         verdict = graph.holds(formula)
-        ranked[verdict].append((min(map(READINGS.index, wrong_readings(graph, formula, verdict)), default=3), formula))
-    formulas = [min(group, key=lambda pair: pair[0])[1] for group in ranked.values() if group]
+        ranked[verdict].append((wrong_readings(graph, formula, verdict), formula))
+    best = [max(group, key=lambda pair: [name in pair[0] for name in READINGS]) for group in ranked.values() if group]
+    return [formula for _, formula in best], {name for names, _ in best for name in names}
+
+
+def step_property(r, graph, atoms, terms):
+    """Half of them hold. The others fail on few steps."""
     steps, wanted = [marks_models.of_steps(r, atoms, ["a", *terms]) for _ in range(CANDIDATES)], r.random() < 0.5
     counts = {step: graph.bad_steps(step[1]) for step in steps}
-    formulas.append(min(steps, key=lambda step: ((counts[step] == 0) != wanted, counts[step])))
-    return r.sample(formulas, len(formulas))
+    return min(steps, key=lambda step: ((counts[step] == 0) != wanted, counts[step]))
 
 
-def derive(seed):
-    """One model in 16 has no marks."""
-    r = random.Random(seed)
+def usable_models(r, has_marks):
     while True:
-        generator = marks_models.Generator(r, seed % 16 != 0)
+        generator = marks_models.Generator(r, has_marks)
         for tree in (generator.tree() for _ in range(5)):
             try:
                 graph = Graph(tree, MAX_STATES)
@@ -74,7 +76,17 @@ def derive(seed):
                 continue
             atoms, terms = observed(r, tree, graph)
             if len(graph.states) >= MIN_STATES and atoms and terms:
-                return tree._replace(formulas=chosen_formulas(r, graph, atoms, terms)), graph
+                yield tree, graph, atoms, terms
+
+
+def derive(seed):
+    """Up to TRIES models are tried for one that shows a wrong reading. One seed in 16 has no marks."""
+    r, has_marks, wanted = random.Random(seed), seed % 16 != 0, READINGS[[0, 2, 1, 2, 2][seed % 5]]
+    for tries, (tree, graph, atoms, terms) in enumerate(usable_models(r, has_marks), 1):
+        formulas, readings = temporal_formulas(r, graph, atoms)
+        if wanted in readings or tries == TRIES or not has_marks:
+            formulas.append(step_property(r, graph, atoms, terms))
+            return tree._replace(formulas=r.sample(formulas, len(formulas))), graph
 
 
 # ---- comparisons ----

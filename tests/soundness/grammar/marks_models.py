@@ -19,7 +19,8 @@ GLOBALS, LOCALS = ("x", "y", "n", "w"), ("l", "m")  # no process tests w or m
 SKIP = ("test", "skip")
 FEATURES = {"locals": 0.6, "any": 0.35, "nested": 0.4, "else": 0.25, "timeout": 0.15, "break": 0.3, "goto": 0.15,
             "atomic": 0.4, "d_step": 0.5, "channel": 0.4, "copies": 0.3, "run": 0.15, "initially": 0.2,
-            "counter": 0.15, "unread": 0.4, "array": 0.25, "strong": 0.6, "proctypes": 0.5, "options": 0.85}
+            "counter": 0.15, "unread": 0.4, "array": 0.25, "strong": 0.6, "proctypes": 0.5, "options": 0.85,
+            "goal": 0.55}
 
 
 class Generator:
@@ -30,7 +31,7 @@ class Generator:
         self.has = {name: r.random() < chance for name, chance in FEATURES.items()}
         self.has["options"] |= not self.has["proctypes"]
         if not has_marks:
-            self.has.update(options=False, proctypes=False)
+            self.has.update(options=False, proctypes=False, goal=False)
         self.capacity = r.choice([0, 0, 0, 1, 2]) if self.has["channel"] else None
         self.width = r.choice([2, 2, 2, 3]) if self.has["copies"] else 2
         self.is_fair = self.is_private = self.owns_element = False  # of the current proctype
@@ -58,7 +59,8 @@ class Generator:
                                  (bool(self.capacity), f"len(c) {self.r.choice(['==', '>'])} 0"))
 
     def change(self, place):
-        target = self.pick((6, self.variable(place)), (1, "w", "unread"), (1, "m", "unread", "locals"))
+        target = self.pick((6, self.variable(place)), (not self.has["goal"], "w", "unread"),
+                           (1, "m", "unread", "locals"))
         return self.pick((5, ("set", target, self.value(place))), (4, ("set", target, f"!{target}")),
                          (1, ("set", "n", "0"), "counter"))
 
@@ -130,13 +132,29 @@ class Generator:
 
     # ---- the model ----
 
+    def goal(self):
+        """The only option that changes w, and one with short steps that may disable it for a moment."""
+        r, place = self.r, Place(depth=1, in_loop=True)
+        prefixes, body = self.option(place._replace(in_loop=False), False)
+        prefixes = [prefix for prefix in prefixes if not isinstance(prefix, str)]
+        prefixes.insert(r.randint(0, len(prefixes)), r.choice(["fair", "fair", self.mark()]))
+        name = r.choice(["l", "l", "l", "x", "y"])
+        detour = r.choice([[("set", name, "1"), ("set", name, "0")], [("set", name, "!" + name)],
+                           [self.change(place), self.simple(place)]])
+        first = body[:1] if prefixes[1:] or body[0][0] != "goto" and r.random() < 0.6 else [("test", name + " == 0")]
+        return [(prefixes, first + [("set", "w", "!w")]), (self.marked([], place), detour)]
+
     def proctype(self, name, active):
         r, place = self.r, Place()
-        mark = self.pick((2, None), (4, self.mark(), "proctypes"), (0.5, "unfair", "proctypes"))
+        mark = self.pick((2, None), (4, self.mark(), "proctypes"), (0.5, "unfair", "proctypes"),
+                         (8, self.mark(), "goal"))
         self.is_fair, self.is_private = mark not in (None, "unfair"), r.random() < 0.4
         self.owns_element = name == "P" or name == "Q" and not self.has["copies"]
         ends = r.random() < (0.8 if active == 0 else 0.15)
         body = [("label", self.selection("if" if ends else "do", place))]
+        if name == self.goal_owner:
+            options = body[0][1][1]
+            options[:] = self.goal() + options[r.choice([0, 1, 2, 2]):]
         if name == "P" and self.has["run"]:
             start = ("atomic", [("test", f"_nr_pr < {self.n_active + r.choice([1, 1, 2])}"), ("run",)])
             body[0][1][1].insert(0, (self.marked([], place), [start]))
@@ -149,6 +167,7 @@ class Generator:
         counts = [self.width, *[1] * r.randrange(2)] if self.has["copies"] else [1] * r.choice([1, 2, 2, 2, 3])
         counts += [1] * (self.capacity == 0 and counts == [1])
         self.n_active = sum(counts)
+        self.goal_owner = r.choice(["P", "PQR"[len(counts) - 1], *["W0"] * self.has["run"]]) * self.has["goal"]
         proctypes = [self.proctype(name, active) for name, active in zip("PQR", counts)]
         proctypes += [self.proctype("W0", 0)] if self.has["run"] else []
         choices = [("if", [([("any", "i", 1, None)], [("set", name, "i")])]) for name in r.sample("xyw", 2)]
