@@ -87,12 +87,20 @@ struct claim_whole {
                    bool *holds);
 };
 
+/* The copy of a quantified formula that fails on a lasso. */
+struct claim_blame {
+  const char *values; /* such as "c = 3"; NULL if no one choice is to blame */
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } atoms; /* the texts of those that it reads, and of those outside all copies */
+};
+
 /* A formula in which a quantifier encloses temporal operators. */
 struct claim_copies {
   struct claim_whole whole;
-  /* The values for which it fails on a lasso, such as "c = 3". NULL if no one choice is to
-   * blame. */
-  const char *(*failing)(const struct ltl_node *, const struct claim_lasso *, struct arena *);
+  struct claim_blame (*failing)(const struct ltl_node *, const struct claim_lasso *,
+                                struct arena *);
 };
 
 struct claim {
@@ -124,6 +132,10 @@ struct claim {
   bool ignores_finite_runs;
   /* Its runs are those of the model's stated fairness (ts/fairness.h), and so may stop. */
   bool assumes_fairness;
+  /* It is the claim of `[] p`, where p is its only atom and compares two states. Its letter
+   * says whether p holds for standing still. An event that violates p leads to an error state
+   * too. */
+  bool is_of_steps;
   bool stutter_invariant; /* repeating a letter never affects acceptance */
   /* If the claim may count steps: a claim with the same atoms that accepts each run which
    * differs from an accepted one only in repeated letters; or NULL. A reduced search that finds

@@ -9,6 +9,7 @@
 #include "report/result/abstracted.h"
 #include "report/result/activities.h"
 #include "report/result/expected.h"
+#include "report/result/fairness.h"
 #include "report/result/plan.h"
 #include "report/result/profile.h"
 #include "report/result/sets.h"
@@ -52,6 +53,8 @@ static void write_error(struct json *json, const struct outcome *run) {
   write_cycle(json, known ? error->trail.n_events : 0, known ? error->trail.n_cycle : 0);
   json_put_string(json, "values", run->why == NULL ? NULL : run->why->values);
   json_put_string(json, "named_values", run->why == NULL ? NULL : run->why->named_values);
+  if (run->why != NULL)
+    bad_step_write_json(&run->why->step, json);
   json_put_unsigned(json, "removals", run->n_removals);
   json_close_object(json);
 }
@@ -63,6 +66,7 @@ static void write_reasons(struct json *json, const struct outcome *run) {
   for (uint32_t i = 0; run->shape != NULL && i < ts_notes(run->shape)->n_exempt; i++)
     json_put_string(json, NULL, ts_notes(run->shape)->exempt[i]);
   json_close_array(json);
+  fairness_write(run, json);
   weak_memory_write(run, json);
   why_write_json(run->why, json);
   writers_write_json(run->why == NULL ? NULL : &run->why->writers, json);

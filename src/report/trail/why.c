@@ -3,6 +3,7 @@
 
 #include "report/format/json.h"
 #include "report/format/style.h"
+#include "report/trail/unfairness.h"
 #include "ts/claim.h"
 
 #include <string.h>
@@ -94,6 +95,14 @@ static void explain_values(struct analysis *f, const struct search_error *error,
                                     .inside = f->inside,
                                     .reads = &f->reads,
                                     .last = f->last};
+  const struct bad_step_end end = {f->ts, f->n > 0 ? &f->edge : NULL, f->before, f->last,
+                                   f->before_length};
+  if (why->is_of_claim || (error->kind == SEARCH_MODEL_ERROR && error->in_last_event))
+    why->values = bad_step_find(&end, f->arena, &f->reads, &why->step);
+  if (why->step.is_found) {
+    why->named_values = why->values;
+    return;
+  }
   if (error->in_last_event && details_blames_claim(f->ts->shape, error->index)) {
     request.is_claim = true;
     ts_explain_reads(f->ts, TS_NONE, f->before, f->arena, &f->reads);
@@ -156,13 +165,27 @@ static void close_scratch(void *context) {
   s->details = NULL;
 }
 
-/* Options are looked at only if no fairness excludes the cycle. */
+static uint64_t blamed_propositions(const struct ts *ts, const struct claim_blame *blame) {
+  uint64_t blamed = 0;
+  for (uint32_t i = 0; i < propositions_count(ts); i++)
+    for (uint32_t k = 0; k < blame->atoms.n; k++)
+      blamed |= (uint64_t)(blame->atoms.at[k] == propositions_text(ts, i)) << i;
+  return blamed;
+}
+
+/* Options are looked at only if no fairness to processes excludes the cycle, or the model
+ * states its own. */
 static bool explain_cycle(const struct ts *ts, const struct search_trail *trail,
-                          struct budget *budget, struct arena *arena, struct cycle *cycle) {
+                          const struct claim_blame *blame, struct budget *budget,
+                          struct arena *arena, struct cycle *cycle) {
   if (!cycle_analyse(ts, trail, budget, arena, true, cycle))
     return false;
-  if (cycle->excluded_by == SEARCH_UNFAIR && cycle->moving.n > 0)
+  if (blame->values != NULL)
+    cycle->constant &= blamed_propositions(ts, blame);
+  if ((cycle->excluded_by == SEARCH_UNFAIR || ts->shape->fairness != NULL) &&
+      cycle->moving.n > 0)
     cycle->untaken = untaken_find(ts, trail, cycle->constant, budget, arena);
+  cycle->advice = unfairness_advise(ts->shape, cycle, arena);
   return true;
 }
 
@@ -180,8 +203,9 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   if (error->kind != SEARCH_NO_ERROR)
     why->reordering = reordering_find(ts, &error->trail, budget, arena);
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0) {
-    why->failing = search_trail_failing(ts, &error->trail, arena);
-    return explain_cycle(ts, &error->trail, budget, arena, &why->cycle) ||
+    const struct claim_blame blame = search_trail_failing(ts, &error->trail, arena);
+    why->failing = blame.values;
+    return explain_cycle(ts, &error->trail, &blame, budget, arena, &why->cycle) ||
            why->reordering.rating != NULL || why->failing != NULL;
   }
   f.removed.capacity = MAX_REMOVED;
@@ -312,6 +336,7 @@ void why_print_cause(const struct why *why, const struct steps *steps) {
   print_formula(why, steps);
   if (why->named_values != NULL)
     fprintf(steps->out, "%*swhere %s\n", steps_note_indent(steps), "", why->named_values);
+  bad_step_print(&why->step, steps);
   print_reordering(why, steps);
   writers_print(&why->writers, steps);
   if (why->lacks_channel)

@@ -223,6 +223,8 @@ struct promela_parser {
   bool is_command_line;                /* the text is a command-line condition */
   const struct promela_tokens *c_text; /* collected while embedded C is read; else NULL */
   bool allow_struct; /* a whole struct is allowed: in messages and arguments */
+  bool at_operand;   /* the current token is a name that begins an argument of `unchanged` */
+  bool allows_row;   /* a whole array may have its first indices */
   struct {
     struct promela_jump *at;
     uint32_t n, capacity;
@@ -489,10 +491,21 @@ void promela_open_option(struct promela_parser *, struct promela_sequence *);
 /* True at a mark in front of a unit, and at the start of an option. */
 bool promela_at_marked_proctype(struct promela_parser *);
 bool promela_at_marked_option(struct promela_parser *);
-/* Both return NULL after an error. `earlier` is the mark that the option has so far, or NULL. */
+/* Both return NULL after an error. `earlier` is the mark that the option has so far, or NULL.
+ */
 struct ir_fairness *promela_parse_fairness(struct promela_parser *);
 const struct ir_fairness *promela_parse_option_mark(struct promela_parser *,
                                                     const struct ir_fairness *earlier);
+
+/* ---- steps.c ---- */
+
+/* True at `old (` or `unchanged (`, unless the word has another meaning here. */
+bool promela_at_step_word(struct promela_parser *);
+struct promela_expr *promela_parse_step_word(struct promela_parser *);
+/* True if the formula has one of these words. */
+bool promela_is_of_steps(const struct promela_expr *formula);
+/* Returns false after reporting that such a formula breaks a rule. */
+bool promela_check_steps(struct promela_parser *, const struct promela_expr *formula);
 
 /* ---- type.c ---- */
 
