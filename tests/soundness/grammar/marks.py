@@ -4,8 +4,9 @@
     marks.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--keep-going] [--no-shrink]
 
 Each model goes through both engines, with and without reductions. Every verdict must be that of marks_oracle.py, so an
-inconclusive one fails. Trails must replay, and unreduced searches must count the oracle's states. Most random formulas
-hold or fail whatever the marks say, so those are preferred whose verdict changes under a wrong reading of the marks.
+inconclusive one fails. Trails must replay, and unreduced searches must count the oracle's states. The output of
+`cairn expand` must have the same verdicts, unless it is refused. Most random formulas hold or fail whatever the marks
+say, so those are preferred whose verdict changes under a wrong reading of the marks.
 """
 import random
 import re
@@ -22,8 +23,8 @@ MIN_STATES, MAX_STATES = 6, 200
 CANDIDATES = 14  # formulas of each kind, for one model
 TRIES, SHRINK_TRIES = 8, 600
 MIN_SHARES = {"formula verified": 0.6, "formula violated": 0.6, "step verified": 0.3, "step violated": 0.3,
-              "wrong under no conditions": 0.3, "wrong under no stops": 0.1, "wrong under all strong": 0.02,
-              "merged": 0.03, "cleared": 0.1, "symmetry": 0.02}
+              "wrong under no conditions": 0.3, "wrong under no stops": 0.1, "wrong under all strong": 0.1,
+              "merged": 0.1, "cleared": 0.1, "symmetry": 0.01, "expanded with premises": 0.2}
 READINGS = ["all strong", "no stops", "no conditions"]  # the rarest difference comes first
 STRESS = ["", "eager", "collect,guide", "reorder,retrace", "eager,restore"]
 REDUCTIONS = ["auto", "auto,symmetry", "auto,slice,join", "por:stubborn,dead", "auto,slice,join,symmetry"]
@@ -80,8 +81,8 @@ def usable_models(r, has_marks):
 
 
 def derive(seed):
-    """Up to TRIES models are tried for one that shows a wrong reading. One seed in 16 has no marks."""
-    r, has_marks, wanted = random.Random(seed), seed % 16 != 0, READINGS[[0, 2, 1, 2, 2][seed % 5]]
+    """Up to TRIES models are tried for one that shows a wrong reading. One seed in 8 has no marks."""
+    r, has_marks, wanted = random.Random(seed), seed % 8 != 0, READINGS[[0, 2, 1, 2, 2][seed % 5]]
     for tries, (tree, graph, atoms, terms) in enumerate(usable_models(r, has_marks), 1):
         formulas, readings = temporal_formulas(r, graph, atoms)
         if wanted in readings or tries == TRIES or not has_marks:
@@ -111,6 +112,19 @@ class Marks(engines.Engines):
         if options[-2:] == ["--plan", "none"]:
             self.compare_counts(options, answer["claims"])
 
+    def compare_expansion(self, switches, options):
+        done, original = self.run(self.model, "expand", []), self.model
+        if done.returncode != 0 and "plain Promela cannot express" not in done.stderr:
+            raise Failure("a refusal", ["expand"], done.stderr)
+        if done.returncode == 0:
+            self.notes.add("expanded with premises" if "premises" in done.stderr else "expanded")
+            self.model = Model(done.stdout, ".pml")
+            try:
+                self.compare(switches, options)
+            except Failure as failure:
+                raise Failure(failure.kind, ["expand"], failure) from None
+            self.model = original
+
     def compare_counts(self, options, claims):
         """A complete search for safety or for a property of steps has the states of the model, and no others."""
         names = [None] + [f"f{k}" for k, formula in enumerate(self.tree.formulas) if formula[0] == "step"]
@@ -120,12 +134,12 @@ class Marks(engines.Engines):
 
 
 def trials(seed):
-    """The switches and options of each search."""
+    """A trial is a method of Marks, with the switches and options of its search."""
     r = random.Random(f"trials {seed}")
     common = ["--no-deadlock"] * (r.random() < 0.7)
     stress, main = r.choice(STRESS), {"WINNER": "main", "SCALE": "100000"}
     forced = r.choice(["ranges,sets", "hide,zero", "zero"])
-    return [(switches, common + options) for switches, options in [
+    searches = [(Marks.compare, switches, common + options) for switches, options in [
         ({}, ["--engine", "explicit", "--plan", "none"]),
         ({}, []),
         ({}, ["--reduce", r.choice(REDUCTIONS), "--no-audit"]),
@@ -133,6 +147,7 @@ def trials(seed):
         ({"SYMBOLIC": stress}, ["--engine", "symbolic", "--plan", "none"]),
         ({"SYMBOLIC": r.choice([stress, forced, forced])}, ["--engine", "symbolic"]),
         ({"CPUS": "2", "SCALE": "100000", "SYMBOLIC": r.choice(["first", "last", "last"])}, ["--threads", "2"])]]
+    return searches + [(Marks.compare_expansion, {}, common)]
 
 
 def shrunk(args, folder, tree, trial, failure):
@@ -146,7 +161,7 @@ def shrunk(args, folder, tree, trial, failure):
         tries -= 1
         try:
             if other.formulas and not re.search(r"(:: |fair |\) |\{ |if|do)\s*($|::|\}|fi|od)", searches.model.text):
-                searches.compare(*trial)
+                trial[0](searches, *trial[1:])
         except Failure as again:
             if again.kind == failure.kind:
                 tree, failure, candidates = other, again, marks_models.smaller(other)
@@ -159,7 +174,7 @@ def test(args, seed):
         searches = Marks(args.cairn, folder, tree, graph, notes)
         for trial in trials(seed):
             try:
-                searches.compare(*trial)
+                trial[0](searches, *trial[1:])
             except Failure as failure:
                 print(f"FAIL seed {seed}: {shrunk(args, folder, tree, trial, failure)}", flush=True)
                 return {"failed"}

@@ -13,8 +13,8 @@ from collections import namedtuple
 # `capacity` is that of the channel c. The array a has `width` elements. A proctype's `marks` are none or one.
 Tree = namedtuple("Tree", "capacity width initially proctypes formulas")
 Proctype = namedtuple("Proctype", "name active marks body")
-# What a statement may use, by its place.
-Place = namedtuple("Place", "binders depth in_loop is_atomic", defaults=[(), 0, False, False])
+# What a statement may use, by its place. An unfair option must not open a fair one.
+Place = namedtuple("Place", "binders depth in_loop is_atomic opens_fair", defaults=[(), 0, False, False, False])
 GLOBALS, LOCALS = ("x", "y", "n", "w"), ("l", "m")  # no process tests w or m
 SKIP = ("test", "skip")
 FEATURES = {"locals": 0.6, "any": 0.35, "nested": 0.4, "else": 0.25, "timeout": 0.15, "break": 0.3, "goto": 0.15,
@@ -107,16 +107,19 @@ class Generator:
             place = place._replace(binders=(*place.binders, name))
         jump = self.pick((8, []), (3 * place.in_loop, [("break",)], "break"), (2, [("goto",)], "goto"))
         jump = [] if place.is_atomic else jump
-        if any(prefix[3] and "_pid" != prefix[3][-4:] for prefix in prefixes):
+        is_guarded = any(prefix[3] and "_pid" != prefix[3][-4:] for prefix in prefixes)
+        may_else, prefixes = may_else and not prefixes, self.marked(prefixes, place)
+        first = place._replace(opens_fair=place.opens_fair or "fair" in prefixes or "strongly fair" in prefixes)
+        if is_guarded:
             body = [r.choice([self.test(place), self.change(place)])]
         else:
-            body = [] if jump and not prefixes and r.random() < 0.3 else [
-                self.statement(place, may_else and not prefixes)]
+            body = [] if jump and not place.binders and r.random() < 0.3 else [self.statement(first, may_else)]
         body += [self.statement(place) for _ in range(r.choice([0, 0, 0, 1, 1, 2]) if body else 0)]
-        return self.marked(prefixes, place), body + jump
+        return prefixes, body + jump
 
     def marked(self, prefixes, place):
-        mark = self.pick((4, None), (5, self.mark(), "options"), (3 * self.is_fair, "unfair"))
+        mark = self.pick((4, None), (5, self.mark(), "options"),
+                         (3 * (self.is_fair and not place.opens_fair), "unfair"))
         if mark and not place.is_atomic:
             prefixes.insert(self.r.randint(0, len(prefixes)), mark)
         return prefixes
@@ -135,13 +138,13 @@ class Generator:
     def goal(self):
         """The only option that changes w, and one with short steps that may disable it for a moment."""
         r, place = self.r, Place(depth=1, in_loop=True)
-        prefixes, body = self.option(place._replace(in_loop=False), False)
+        prefixes, body = self.option(place._replace(in_loop=False, opens_fair=True), False)
         prefixes = [prefix for prefix in prefixes if not isinstance(prefix, str)]
         prefixes.insert(r.randint(0, len(prefixes)), r.choice(["fair", "fair", self.mark()]))
         name = r.choice(["l", "l", "l", "x", "y"])
         detour = r.choice([[("set", name, "1"), ("set", name, "0")], [("set", name, "!" + name)],
                            [self.change(place), self.simple(place)]])
-        first = body[:1] if prefixes[1:] or body[0][0] != "goto" and r.random() < 0.6 else [("test", name + " == 0")]
+        first = body[:1] if prefixes[1:] or r.random() < 0.6 else [("test", name + " == 0")]
         return [(prefixes, first + [("set", "w", "!w")]), (self.marked([], place), detour)]
 
     def proctype(self, name, active):

@@ -28,10 +28,13 @@ const char *expand_model(const struct promela_model *model, struct diag *diag) {
   w.element = expand_fresh(&w, "at");
   expand_globals(&w);
   w.out = &rest;
+  expand_plan_setup(&w);
+  expand_find_conditions(&w);
   expand_processes(&w);
   expand_formulas(&w);
   if (diag_errors(diag) > errors)
     return NULL;
+  expand_warn_of_fairness(&w);
   return EXPAND_TEXT(&w, "/* Written by cairn expand. */%s%s%s\n",
                      expand_contents(&w, &globals), expand_contents(&w, &w.added_globals),
                      expand_contents(&w, &rest));

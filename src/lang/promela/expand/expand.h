@@ -2,9 +2,10 @@
  *
  * The parser has already unrolled binders and `let`s, so this is mostly a printer of the syntax
  * tree. It rewrites what remains: arrays of several dimensions (declarations.c), a `where` on a
- * channel operation and unordered channels (channels.c), `initially` (processes.c), and
- * formulas that Spin cannot read (formulas.c). The result has the same states as the model,
- * and one more before `initially`.
+ * channel operation and unordered channels (channels.c), `initially` (processes.c),
+ * formulas that Spin cannot read (formulas.c), marks of fairness (fairness.c) and properties of
+ * steps (steps.c). The result has the same states as the model, and one more before
+ * `initially`. Only the ghost for marked options adds others.
  */
 #ifndef CAIRN_LANG_PROMELA_EXPAND_EXPAND_H
 #define CAIRN_LANG_PROMELA_EXPAND_EXPAND_H

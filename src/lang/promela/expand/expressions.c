@@ -8,8 +8,6 @@
 
 #include <string.h>
 
-/* The arguments of a `let` are shared, so the text can be much longer than the tree. */
-enum { MAX_NODES = 1 << 24 };
 /* A longer chain of && or + keeps its parentheses, so that parsers need not recurse deeply. */
 enum { MAX_CHAIN_HEIGHT = 8 };
 enum { PRIMARY = 14 }; /* above the precedences of ir/operators.def */
@@ -338,6 +336,28 @@ static const char *remote(struct expand_writer *w, const struct promela_expr *e)
   return is_known ? copy : conditional(w, EXPAND_TEXT(w, "(%s) == 0", pid), copy, text);
 }
 
+const char *expand_instance(struct expand_writer *w) {
+  const bool is_copy = w->pid == 0 && w->first_copy != NULL;
+  return EXPAND_TEXT(w, "%s[%d]", is_copy ? w->first_copy : w->instance->name, w->pid);
+}
+
+static bool is_local(const struct promela_expr *e) {
+  return e->kind == PROMELA_FIELD ? is_local(e->b)
+                                  : e->kind == PROMELA_VARIABLE && e->variable->owner != NULL;
+}
+
+/* A claim has to repeat the guards of marked options, and enabled() ignores `timeout`. */
+static void check_for_fairness(struct expand_writer *w, const struct promela_expr *e) {
+  const struct ir_fairness *mark = w->proctype != NULL ? w->proctype->fairness : NULL;
+  const bool is_fair = w->has_premises && mark != NULL && mark->kind != IR_UNFAIR;
+  if (e->kind == PROMELA_TIMEOUT && (is_fair || w->instance != NULL))
+    expand_refuse(w, e->span, "fairness that depends on 'timeout'", "state it with variables");
+  else if (w->instance != NULL && (e->kind == PROMELA_C_EXPR || e->kind == PROMELA_REMOTE_VAR ||
+                                   (e->kind == PROMELA_FIELD && is_local(e))))
+    expand_refuse(w, e->span, "fairness that depends on embedded C, a local struct or P:x",
+                  "keep the value in a plain variable");
+}
+
 static const char *run(struct expand_writer *w, const struct promela_expr *e) {
   return EXPAND_TEXT(w, "run %s(%s)%s", e->proctype->name, expand_list(w, &e->arguments),
                      e->priority == NULL ? ""
@@ -369,7 +389,14 @@ static const char *predefined(struct expand_writer *w, const struct promela_expr
 
 static struct term variable_term(struct expand_writer *w, const struct promela_expr *e,
                                  enum use use) {
+  check_for_fairness(w, e);
+  if (w->instance != NULL && is_local(e))
+    return primary(EXPAND_TEXT(w, "%s:%s", expand_instance(w), access(w, e)));
   switch (e->kind) {
+  case PROMELA_OLD:
+    return primary(expand_old(w, e->a));
+  case PROMELA_UNCHANGED:
+    return primary(expand_unchanged(w, e));
   case PROMELA_VARIABLE:
   case PROMELA_FIELD:
     return primary(access(w, e));
@@ -393,10 +420,6 @@ static struct term variable_term(struct expand_writer *w, const struct promela_e
   case PROMELA_REMOTE_LABEL:
   case PROMELA_REMOTE_VAR:
     return primary(remote(w, e));
-  case PROMELA_OLD:
-  case PROMELA_UNCHANGED:
-    expand_refuse(w, e->span, "a property of steps", "check it with cairn check");
-    return primary("0");
   case PROMELA_C_EXPR:
     w->needs_claim = true;
     return primary(EXPAND_TEXT(
@@ -410,13 +433,14 @@ static struct term variable_term(struct expand_writer *w, const struct promela_e
 static struct term term_of(struct expand_writer *w, const struct promela_expr *e,
                            enum use use) {
   int32_t value;
-  if (++w->n_nodes == MAX_NODES)
-    diag_error(w->diag, e->span, "the expansion would have more than %d operators", MAX_NODES);
-  if (w->n_nodes >= MAX_NODES)
+  if (++w->n_nodes == EXPAND_MAX_NODES)
+    diag_error(w->diag, e->span, "the expansion would have more than %d operators",
+               EXPAND_MAX_NODES);
+  if (w->n_nodes >= EXPAND_MAX_NODES)
     return primary("0");
   if (e->kind == PROMELA_CONST && e->symbol != NULL && e->symbol->value == e->value)
     return primary(e->symbol->name);
-  if (!promela_evaluate(e, PROMELA_NO_PID, &value))
+  if (!promela_evaluate(e, w->instance != NULL ? w->pid : PROMELA_NO_PID, &value))
     return variable_term(w, e, use);
   if (e->type.is_bool && (value == 0 || value == 1))
     return primary(value != 0 ? "true" : "false");

@@ -3,11 +3,16 @@
  * Spin reprints a formula and parses it again, with a short buffer and without conditional
  * expressions or X. Its translation is also slow beyond a few temporal operators. Such a
  * formula is translated here, and becomes a never claim of the same name.
+ *
+ * So does a formula under marks of fairness. Its claim accepts the violations that meet the
+ * premises, and those that stop where no condition is enabled. The claim guesses that state and
+ * ignores the rest of the run, so the processes, and their deadlocks, stay as they are.
  */
 #include "lang/ltl/format.h"
 #include "lang/ltl/stutter.h"
 #include "lang/ltl/translate.h"
 #include "lang/promela/expand/writer.h"
+#include "lang/promela/parse/parser.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -37,31 +42,87 @@ struct formula {
   const char *atom[LTL_ATOMS];
   uint32_t n_atoms, n_temporal;
   bool has_too_many;
+  struct span span;
+  bool is_fair;
 };
+
+static struct ltl_node *atom_of(struct formula *f, const char *text, struct span span) {
+  struct ltl_node *node = ltl_node_make(f->w->arena, LTL_ATOM, NULL, NULL, span);
+  node->text = EXPAND_TEXT(f->w, "(%s)", text);
+  while (node->atom < f->n_atoms && strcmp(f->atom[node->atom], node->text) != 0)
+    node->atom++;
+  f->has_too_many |= node->atom == LTL_ATOMS;
+  if (node->atom == f->n_atoms && node->atom < LTL_ATOMS)
+    f->atom[f->n_atoms++] = node->text;
+  return node;
+}
 
 /* The node has its text in parentheses. */
 static const struct ltl_node *node_of(struct formula *f, const struct promela_expr *e) {
   struct expand_writer *w = f->w;
-  struct ltl_node *node;
-  if (!promela_is_temporal(e)) {
-    node = ltl_node_make(w->arena, LTL_ATOM, NULL, NULL, e->span);
-    node->text = EXPAND_TEXT(w, "(%s)", expand_condition(w, e));
-    while (node->atom < f->n_atoms && strcmp(f->atom[node->atom], node->text) != 0)
-      node->atom++;
-    f->has_too_many |= node->atom == LTL_ATOMS;
-    if (node->atom == f->n_atoms && node->atom < LTL_ATOMS)
-      f->atom[f->n_atoms++] = node->text;
-    return node;
-  }
+  if (!promela_is_temporal(e))
+    return atom_of(f, expand_condition(w, e), e->span);
   const char *sign = operators[e->kind].sign;
   const struct ltl_node *a = node_of(f, e->a), *b = e->b == NULL ? NULL : node_of(f, e->b);
-  node = ltl_node_make(w->arena, operators[e->kind].op, a, b, e->span);
+  struct ltl_node *node = ltl_node_make(w->arena, operators[e->kind].op, a, b, e->span);
   node->text = b == NULL ? EXPAND_TEXT(w, "(%s %s)", sign, a->text)
                          : EXPAND_TEXT(w, "(%s %s %s)", a->text, sign, b->text);
   f->n_temporal += e->kind >= PROMELA_ALWAYS && e->kind <= PROMELA_RELEASE;
   w->needs_claim |= e->kind == PROMELA_NEXT;
   return node;
 }
+
+/* ---- fairness ---- */
+
+static const struct ltl_node *make(struct formula *f, enum ltl_op op, const struct ltl_node *a,
+                                   const struct ltl_node *b) {
+  return ltl_node_make(f->w->arena, op, a, b, f->span);
+}
+
+/* The formula for a run that stays forever in the first state where `stop` holds, if any. */
+static const struct ltl_node *stopping(struct formula *f, const struct ltl_node *node,
+                                       const struct ltl_node *stop) {
+  if (node == NULL || node->op == LTL_ATOM)
+    return node;
+  const struct ltl_node *a = stopping(f, node->a, stop), *b = stopping(f, node->b, stop);
+  const struct ltl_node *goes_on = make(f, LTL_NOT, stop, NULL);
+  switch (node->op) {
+  case LTL_NEXT:
+    return make(f, LTL_OR, make(f, LTL_AND, stop, a),
+                make(f, LTL_AND, goes_on, make(f, LTL_NEXT, a, NULL)));
+  case LTL_EVENTUALLY:
+    return make(f, LTL_UNTIL, goes_on, a);
+  case LTL_ALWAYS:
+    return make(f, LTL_RELEASE, stop, a);
+  case LTL_UNTIL:
+    return make(f, LTL_UNTIL, make(f, LTL_AND, goes_on, a), b);
+  case LTL_RELEASE:
+    return make(f, LTL_RELEASE, make(f, LTL_OR, stop, a), b);
+  case LTL_WEAK_UNTIL:
+    return make(f, LTL_RELEASE, make(f, LTL_OR, stop, b), make(f, LTL_OR, a, b));
+  default:
+    return make(f, node->op, a, b);
+  }
+}
+
+/* The formula for the runs that stop or are fair. */
+static const struct ltl_node *under_fairness(struct formula *f, const struct promela_expr *e) {
+  const struct ltl_node *stop = atom_of(f, f->w->premises.idle, f->span);
+  const struct ltl_node *round = atom_of(f, f->w->premises.round, f->span);
+  const struct ltl_node *is_fair =
+      make(f, LTL_ALWAYS, make(f, LTL_EVENTUALLY, round, NULL), NULL);
+  return make(f, LTL_IMPLIES, make(f, LTL_OR, make(f, LTL_EVENTUALLY, stop, NULL), is_fair),
+              stopping(f, node_of(f, e), stop));
+}
+
+bool expand_is_invariant(const struct promela_expr *e) {
+  if (!promela_is_temporal(e))
+    return true;
+  return e->kind == PROMELA_AND ? expand_is_invariant(e->a) && expand_is_invariant(e->b)
+                                : e->kind == PROMELA_ALWAYS && !promela_is_temporal(e->a);
+}
+
+/* ---- claims and blocks ---- */
 
 /* The claim after its first line. */
 static const char *claim_text(struct expand_writer *w, const struct format_automaton *a) {
@@ -97,13 +158,18 @@ static bool write_claim(struct formula *f, const struct promela_formula *formula
       expand_line(w, "#define %s %s", macro[i], f->atom[i]);
   }
   expand_line(w, "never %s { /* the violations of the formula%s */", formula->name,
-              stutter_is_obvious(root) ? "" : "; compile with -DNOREDUCE");
+              f->is_fair                 ? " when fair: " EXPAND_UNREDUCED
+              : stutter_is_obvious(root) ? ""
+                                         : "; compile with -DNOREDUCE");
   if (w->ready != NULL)
     expand_put(w, EXPAND_TEXT(w, "\n  !%s;", w->ready));
-  expand_put(
-      w,
-      claim_text(w, &(struct format_automaton){
-                        .buchi = buchi, .formula = "", .n_atoms = f->n_atoms, .atom = macro}));
+  if (f->is_fair)
+    expand_fair_claim(w, buchi, macro);
+  else
+    expand_put(w, claim_text(w, &(struct format_automaton){.buchi = buchi,
+                                                           .formula = "",
+                                                           .n_atoms = f->n_atoms,
+                                                           .atom = macro}));
   return true;
 }
 
@@ -127,8 +193,26 @@ static void write_formula(struct expand_writer *w, const struct promela_formula 
   expand_line(w, "ltl %s { %.*s }", formula->name, (int)strlen(text) - 2, text + 1);
 }
 
+static void write_fair_formula(struct expand_writer *w, const struct promela_formula *formula) {
+  struct formula f = {.w = w, .span = formula->span, .is_fair = true};
+  const struct ltl_node *root = under_fairness(&f, formula->formula);
+  expand_put(w, "\n");
+  if (!write_claim(&f, formula, root))
+    expand_refuse(w, formula->span, "this formula under fairness: its claim is too large",
+                  "split it into several formulas");
+}
+
 void expand_formulas(struct expand_writer *w) {
   w->in_formula = true;
-  for (uint32_t i = 0; i < w->model->formulas.n; i++)
-    write_formula(w, w->model->formulas.at[i]);
+  if (w->has_premises)
+    expand_write_premises(w);
+  for (uint32_t i = 0; i < w->model->formulas.n; i++) {
+    const struct promela_formula *formula = w->model->formulas.at[i];
+    if (promela_is_of_steps(formula->formula))
+      expand_step_property(w, formula);
+    else if (w->has_premises && !expand_is_invariant(formula->formula))
+      write_fair_formula(w, formula);
+    else
+      write_formula(w, formula);
+  }
 }

@@ -1,2 +1,2 @@
-lang_sources += files('channels.c', 'declarations.c', 'expand.c', 'expressions.c', 'formulas.c', 'names.c',
-  'processes.c', 'statements.c', 'writer.c')
+lang_sources += files('channels.c', 'declarations.c', 'expand.c', 'expressions.c', 'fairness.c', 'formulas.c',
+  'names.c', 'premises.c', 'processes.c', 'statements.c', 'steps.c', 'writer.c')

@@ -58,6 +58,15 @@ const char *expand_label_name(struct expand_writer *w, const struct promela_labe
   return name_of(w, label, label->name);
 }
 
+void expand_note(struct expand_writer *w, const void *key, const char *text) {
+  if (expand_noted(w, key) == NULL)
+    add(w, &w->renamed, hash_of_key(key), (struct expand_name){key, text});
+}
+
+const char *expand_noted(struct expand_writer *w, const void *key) {
+  return name_of(w, key, NULL);
+}
+
 const char *expand_fresh(struct expand_writer *w, const char *wanted) {
   const char *name = wanted;
   for (uint32_t i = 2; !take(w, &w->taken, name); i++)

@@ -171,8 +171,10 @@ static void write_proctype(struct expand_writer *w, const struct promela_proctyp
   w->proctype = NULL;
 }
 
-static void plan_setup(struct expand_writer *w) {
+void expand_plan_setup(struct expand_writer *w) {
   const struct promela_model *m = w->model;
+  if (m->initially == NULL)
+    return;
   w->ready = expand_helper(w, false, "bool", "initialised", "");
   w->init_names = ARENA_ARRAY(w->arena, m->proctypes.n, const char *);
   for (uint32_t i = m->proctypes.n; i-- > 0;) {
@@ -186,8 +188,6 @@ static void plan_setup(struct expand_writer *w) {
 }
 
 void expand_processes(struct expand_writer *w) {
-  if (w->model->initially != NULL)
-    plan_setup(w);
   for (uint32_t i = 0; i < w->model->proctypes.n; i++) {
     const struct promela_proctype *p = w->model->proctypes.at[i];
     if (p != w->first || w->first_copy != NULL)

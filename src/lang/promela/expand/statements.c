@@ -59,7 +59,8 @@ static void write_sequence(struct expand_writer *w, const struct promela_sequenc
       last = sequence->at[i];
       n++;
     }
-  w->is_round &= last == NULL || (n == 1 && last->labels.n == 0);
+  w->is_round &=
+      last == NULL || (n == 1 && last->labels.n == 0 && expand_noted(w, last) == NULL);
   if (w->is_round && (last == NULL || is_skip(last))) {
     expand_line(w, "1 == 1");
   } else {
@@ -79,13 +80,12 @@ static void write_block(struct expand_writer *w, const char *head,
   expand_end(w);
 }
 
-static bool is_block(const struct promela_stmt *stmt) {
+bool expand_is_block(const struct promela_stmt *stmt) {
   return stmt->kind == PROMELA_BLOCK || stmt->kind == PROMELA_ATOMIC ||
          stmt->kind == PROMELA_D_STEP;
 }
 
-/* The first statement that is written, or NULL. */
-static const struct promela_stmt *first_of(const struct promela_sequence *sequence) {
+const struct promela_stmt *expand_first(const struct promela_sequence *sequence) {
   for (uint32_t i = 0; i < sequence->n; i++)
     if (is_step(sequence->at[i]))
       return sequence->at[i];
@@ -95,7 +95,7 @@ static const struct promela_stmt *first_of(const struct promela_sequence *sequen
 /* Braces make a first jump a step, give a first loop another location, and keep a skip from
  * being dropped. None of that counts in a d_step, where Spin mistranslates nested ones. */
 static bool needs_braces(const struct expand_writer *w, const struct promela_stmt *block) {
-  const struct promela_stmt *first = first_of(block->body);
+  const struct promela_stmt *first = expand_first(block->body);
   if (w->in_d_step)
     return false;
   if (block->kind != PROMELA_BLOCK || first == NULL || block->labels.n > 0 ||
@@ -135,7 +135,7 @@ static bool write_labels(struct expand_writer *w, const struct promela_stmt *stm
     return false;
   }
   for (const struct promela_stmt *s = stmt; s != NULL && (s == stmt || s->kind != PROMELA_DO);
-       s = is_block(s) || s->kind == PROMELA_UNLESS ? first_of(s->body) : NULL) {
+       s = expand_is_block(s) || s->kind == PROMELA_UNLESS ? expand_first(s->body) : NULL) {
     if (atomic != NULL && s->labels.n > 0 && jumps_to(atomic->body, s))
       expand_refuse(w, s->labels.at[0]->span, "a goto to the start of its own atomic sequence",
                     "write a do loop, or put a skip in front of the label");
@@ -153,8 +153,9 @@ static bool write_labels(struct expand_writer *w, const struct promela_stmt *stm
 
 /* The statement with which a d_step certainly begins, or NULL. */
 static const struct promela_stmt *opening(const struct promela_stmt *stmt) {
-  while (stmt != NULL && (is_block(stmt) || (stmt->kind == PROMELA_IF && stmt->options.n == 1)))
-    stmt = first_of(is_block(stmt) ? stmt->body : stmt->options.at[0]);
+  while (stmt != NULL &&
+         (expand_is_block(stmt) || (stmt->kind == PROMELA_IF && stmt->options.n == 1)))
+    stmt = expand_first(expand_is_block(stmt) ? stmt->body : stmt->options.at[0]);
   return stmt;
 }
 
@@ -222,7 +223,7 @@ static void write_declare(struct expand_writer *w, const struct promela_stmt *st
 
 static bool has_else(const struct promela_stmt *selection) {
   for (uint32_t i = 0; i < selection->options.n; i++) {
-    const struct promela_stmt *first = first_of(selection->options.at[i]);
+    const struct promela_stmt *first = expand_first(selection->options.at[i]);
     if (first != NULL && first->kind == PROMELA_ELSE)
       return true;
   }
@@ -380,9 +381,8 @@ static void write_simple(struct expand_writer *w, const struct promela_stmt *stm
 
 /* ---- all kinds ---- */
 
-static void write_stmt(struct expand_writer *w, const struct promela_stmt *stmt) {
-  const bool has_labels = write_labels(w, stmt);
-  w->follows_loop |= has_labels;
+static void write_unlabelled(struct expand_writer *w, const struct promela_stmt *stmt,
+                             bool has_labels) {
   switch (stmt->kind) {
   case PROMELA_IF:
   case PROMELA_DO:
@@ -420,4 +420,34 @@ static void write_stmt(struct expand_writer *w, const struct promela_stmt *stmt)
     break;
   }
   w->follows_loop = false;
+}
+
+/* The first step of a marked option also sets the ghost (fairness.c). A jump is no step once
+ * the assignment stands before it. */
+static void write_marked(struct expand_writer *w, const struct promela_stmt *stmt,
+                         const char *number) {
+  const char *choice =
+      EXPAND_TEXT(w, "if :: %s = %s :: %s = 0 fi", w->taken_ghost, number, w->taken_ghost);
+  if (stmt->kind == PROMELA_GOTO || stmt->kind == PROMELA_BREAK) {
+    expand_line(w, "%s;", choice);
+    write_unlabelled(w, stmt, false);
+    return;
+  }
+  expand_begin(w, "atomic");
+  write_unlabelled(w, stmt, false);
+  expand_put(w, ";");
+  expand_line(w, "%s", choice);
+  expand_end(w);
+}
+
+static void write_stmt(struct expand_writer *w, const struct promela_stmt *stmt) {
+  const char *label = expand_noted(w, &stmt->labels), *number = expand_noted(w, stmt);
+  if (label != NULL)
+    expand_line(w, "%s:", label);
+  const bool has_labels = write_labels(w, stmt);
+  w->follows_loop |= has_labels || label != NULL;
+  if (number != NULL)
+    write_marked(w, stmt, number);
+  else
+    write_unlabelled(w, stmt, has_labels);
 }

@@ -8,7 +8,14 @@
 
 #include "base/diag.h"
 #include "base/hash_table.h"
+#include "lang/ltl/buchi.h"
 #include "lang/promela/parse/ast.h"
+
+/* The arguments of a `let` are shared, so the text can be much longer than the tree. */
+enum { EXPAND_MAX_NODES = 1 << 24 };
+
+/* For a claim that sees local steps and variables. */
+#define EXPAND_UNREDUCED "use spin -o2 -o3 and -DNOREDUCE"
 
 struct expand_buffer {
   char *at;
@@ -51,6 +58,34 @@ struct expand_writer {
   const char **init_names; /* by proctype: the name under which an init is run */
   bool has_sent;           /* a send or receive has been written */
 
+  /* The conditions of fairness, if a formula needs them. Their tests are for a claim. */
+  bool has_premises;
+  struct {
+    struct expand_condition {
+      const char *enabled, *taken;
+      bool is_strong;
+    } * at;
+    uint32_t n, capacity;
+  } conditions;
+  struct {
+    const char *idle, *round; /* macros: no condition is enabled; a round of them is complete */
+    const char *kept, *advance; /* the guard and the inline that each step of a claim has */
+  } premises;
+  const char *taken_ghost; /* NULL if no option is marked */
+  /* Unless NULL, an expression of this proctype is written as a claim sees it in process `pid`.
+   */
+  const struct promela_proctype *instance;
+  int32_t pid;
+
+  /* The old values of the current property of steps. */
+  struct {
+    struct expand_old {
+      const char *value, *ghost, *renewal;
+    } * at;
+    uint32_t n, capacity;
+  } olds;
+  uint32_t n_old_ghosts;
+
   const struct promela_proctype *proctype; /* the one being written */
   bool in_d_step, in_formula;
   bool is_round;       /* the next sequence is a whole round of a loop */
@@ -87,6 +122,10 @@ void expand_refuse(struct expand_writer *, struct span, const char *what, const 
 void expand_choose_names(struct expand_writer *);
 const char *expand_variable_name(struct expand_writer *, const struct promela_variable *);
 const char *expand_label_name(struct expand_writer *, const struct promela_label *);
+/* Keeps a text for a part of the tree, unless it has one. expand_noted() returns that, or NULL.
+ * A statement has its number for `taken_ghost`, and its `labels` have an added label. */
+void expand_note(struct expand_writer *, const void *key, const char *text);
+const char *expand_noted(struct expand_writer *, const void *key);
 /* A new name: `wanted`, or that with a number. */
 const char *expand_fresh(struct expand_writer *, const char *wanted);
 /* The name of an added variable, which is declared on its first use: `before NAME after`. */
@@ -106,6 +145,8 @@ const char *expand_truncated(struct expand_writer *, const struct promela_expr *
 /* The arguments of a run or printf, or the targets of a receive or poll. */
 const char *expand_list(struct expand_writer *, const struct promela_exprs *);
 const char *expand_targets(struct expand_writer *, const struct promela_exprs *);
+/* P[pid] for w->instance. */
+const char *expand_instance(struct expand_writer *);
 /* True if the array is written with typedefs. Others of several dimensions are made flat. */
 bool expand_is_nested(const struct promela_variable *);
 
@@ -152,15 +193,37 @@ void expand_message(struct expand_writer *, const struct promela_stmt *);
 bool expand_has_choice(struct expand_writer *, const struct promela_stmt *);
 void expand_choice(struct expand_writer *, const struct promela_stmt *);
 
+/* ---- fairness.c, premises.c, steps.c ---- */
+
+/* Fills w->conditions, and notes what the processes need for them. */
+void expand_find_conditions(struct expand_writer *);
+void expand_warn_of_fairness(struct expand_writer *);
+/* Writes the definitions of w->premises. */
+void expand_write_premises(struct expand_writer *);
+/* The rest of a claim after its head. Atom 0 says that the run stops here. */
+void expand_fair_claim(struct expand_writer *, const struct buchi *, const char *const *atom);
+/* The text for old(e), and for an UNCHANGED. Both add to w->olds. */
+const char *expand_old(struct expand_writer *, const struct promela_expr *);
+const char *expand_unchanged(struct expand_writer *, const struct promela_expr *);
+void expand_step_property(struct expand_writer *, const struct promela_formula *);
+
 /* ---- statements.c, processes.c, formulas.c ---- */
 
+/* The first statement that is written, or NULL. */
+const struct promela_stmt *expand_first(const struct promela_sequence *);
+/* True of braces, an atomic sequence and a d_step. */
+bool expand_is_block(const struct promela_stmt *);
 /* Writes the statements, with separators between them. False if that was
  * nothing. */
 bool expand_statements(struct expand_writer *, const struct promela_sequence *);
 /* True if the declaration of this local is no step, but takes effect when its process starts.
  */
 bool expand_is_set_at_start(const struct promela_variable *);
+/* Chooses the names for `initially`. */
+void expand_plan_setup(struct expand_writer *);
 void expand_processes(struct expand_writer *);
+/* True if the formula only says what holds at first or always, so fairness cannot matter. */
+bool expand_is_invariant(const struct promela_expr *);
 void expand_formulas(struct expand_writer *);
 
 #endif

@@ -1,0 +1,192 @@
+/* steps.c - properties of steps. See writer.h.
+ *
+ * Such a property becomes a never claim that keeps the old values in ghosts. In each state it
+ * asserts the property, renews the ghosts, and asserts it again for standing still. The
+ * processes are not changed.
+ */
+#include "lang/promela/expand/writer.h"
+#include "lang/promela/parse/evaluate.h"
+
+#include <string.h>
+
+/* ---- expressions that can fail ---- */
+
+static const char *all(struct expand_writer *w, const char *a, const char *b) {
+  return expand_join(w, a, " && ", b);
+}
+
+static const char *within(struct expand_writer *w, const struct promela_expr *e, uint32_t n) {
+  int32_t value;
+  if (e == NULL || (promela_evaluate(e, PROMELA_NO_PID, &value) && (uint32_t)value < n))
+    return "";
+  const char *text = expand_value(w, e);
+  return EXPAND_TEXT(w, "(%s) >= 0 && (%s) < %u", text, text, n);
+}
+
+static const char *is_defined(struct expand_writer *, const struct promela_expr *);
+
+/* For an operand that is evaluated only if `test` has this truth. */
+static const char *is_defined_if(struct expand_writer *w, const struct promela_expr *test,
+                                 bool truth, const struct promela_expr *e) {
+  const char *text = is_defined(w, e);
+  return *text == '\0'
+             ? ""
+             : EXPAND_TEXT(w, "(%s(%s) || %s)", truth ? "!" : "", expand_value(w, test), text);
+}
+
+/* The test that the expression has no model error, or "" if it never has one. */
+static const char *is_defined(struct expand_writer *w, const struct promela_expr *e) {
+  int32_t value;
+  if (e == NULL || promela_evaluate(e, PROMELA_NO_PID, &value))
+    return "";
+  const char *text = is_defined(w, e->a);
+  if (e->kind == PROMELA_AND || e->kind == PROMELA_OR || e->kind == PROMELA_IMPLIES ||
+      e->kind == PROMELA_COND)
+    return all(w, all(w, text, is_defined_if(w, e->a, e->kind != PROMELA_OR, e->b)),
+               is_defined_if(w, e->a, false, e->c));
+  text = all(w, text, is_defined(w, e->b));
+  for (uint32_t i = 0; i < e->arguments.n; i++)
+    text = all(w, text, is_defined(w, e->arguments.at[i]));
+  for (uint32_t i = 0; e->variable != NULL && e->a != NULL && i < e->variable->n_dimensions;
+       i++)
+    text =
+        all(w, text, within(w, i == 0 ? e->a : e->arguments.at[i - 1], e->variable->extent[i]));
+  if (e->kind == PROMELA_SHL || e->kind == PROMELA_SHR)
+    return all(w, text, within(w, e->b, 32));
+  if ((e->kind == PROMELA_DIV || e->kind == PROMELA_MOD) &&
+      !(promela_evaluate(e->b, PROMELA_NO_PID, &value) && value != 0))
+    return all(w, text, EXPAND_TEXT(w, "(%s) != 0", expand_value(w, e->b)));
+  return text;
+}
+
+/* ---- old values ---- */
+
+static const char *new_ghost(struct expand_writer *w, const char *type, const char *size) {
+  return expand_helper(w, false, type, EXPAND_TEXT(w, "old_%u", w->n_old_ghosts++), size);
+}
+
+/* An error counts only if the property reads the value. So it is kept in a second ghost, which
+ * then is an index out of range. */
+const char *expand_old(struct expand_writer *w, const struct promela_expr *e) {
+  const char *value = expand_value(w, e);
+  const char *test = w->n_nodes < EXPAND_MAX_NODES ? is_defined(w, e) : "";
+  const bool is_small = e->variable != NULL && e->type.bits <= 8;
+  const char *type = is_small ? "byte" : "int";
+  if (e->type.base == PROMELA_CHAN)
+    expand_refuse(w, e->span, "the old value of a channel", "use len() or a poll");
+  for (uint32_t i = 0; i < w->olds.n; i++)
+    if (strcmp(w->olds.at[i].value, value) == 0)
+      return w->olds.at[i].ghost;
+  struct expand_old old = {value, new_ghost(w, type, *test == '\0' ? "" : "[1]"), NULL};
+  if (*test == '\0') {
+    old.renewal = EXPAND_TEXT(w, "%s = (%s)", old.ghost, value);
+  } else {
+    const char *fails = new_ghost(w, "bool", "");
+    old.renewal = EXPAND_TEXT(w, "%s = !(%s); %s[0] = (%s -> 0 : (%s))", fails, test, old.ghost,
+                              fails, value);
+    old.ghost = EXPAND_TEXT(w, "%s[%s]", old.ghost, fails);
+  }
+  *ARENA_PUSH(w->arena, &w->olds) = old;
+  return old.ghost;
+}
+
+static struct promela_expr *copy_of(struct expand_writer *w, struct promela_expr e) {
+  struct promela_expr *copy = ARENA_ARRAY(w->arena, 1, struct promela_expr);
+  *copy = e;
+  return copy;
+}
+
+static struct promela_expr *with_index(struct expand_writer *w, const struct promela_expr *e,
+                                       uint32_t value) {
+  struct promela_expr *element = copy_of(w, *e);
+  struct promela_expr *index =
+      copy_of(w, (struct promela_expr){.kind = PROMELA_CONST, .value = (int32_t)value});
+  element->arguments = (struct promela_exprs){0};
+  for (uint32_t i = 0; i < e->arguments.n; i++)
+    *ARENA_PUSH(w->arena, &element->arguments) = e->arguments.at[i];
+  *(e->a == NULL ? &element->a : ARENA_PUSH(w->arena, &element->arguments)) = index;
+  return element;
+}
+
+/* `e` may be an array or a struct. `remote`, unless NULL, is the reference around it. */
+static const char *unchanged(struct expand_writer *w, struct promela_expr *e,
+                             const struct promela_expr *remote) {
+  const uint32_t n_indices = e->a == NULL ? 0 : 1 + e->arguments.n;
+  const char *text = "";
+  if (e->is_part && n_indices < e->variable->n_dimensions) {
+    for (uint32_t i = 0; i < e->variable->extent[n_indices]; i++)
+      text = all(w, text, unchanged(w, with_index(w, e, i), remote));
+    return text;
+  }
+  for (uint32_t i = 0; e->type.base == PROMELA_STRUCT && i < e->type.structure->fields.n; i++) {
+    struct promela_variable *v = e->type.structure->fields.at[i];
+    const struct promela_expr field = {.kind = PROMELA_FIELD,
+                                       .span = e->span,
+                                       .type = v->type,
+                                       .is_part = true,
+                                       .variable = v,
+                                       .b = e};
+    text = all(w, text, unchanged(w, copy_of(w, field), remote));
+  }
+  if (e->type.base == PROMELA_STRUCT)
+    return text;
+  if (remote != NULL) {
+    struct promela_expr *local = e;
+    e = copy_of(w, *remote);
+    e->b = local;
+  }
+  return EXPAND_TEXT(w, "(%s) == %s", expand_value(w, e), expand_old(w, e));
+}
+
+const char *expand_unchanged(struct expand_writer *w, const struct promela_expr *e) {
+  const char *text = "";
+  for (uint32_t i = 0; i < e->arguments.n; i++) {
+    struct promela_expr *operand = e->arguments.at[i];
+    const bool is_remote = operand->kind == PROMELA_REMOTE_VAR;
+    struct promela_expr *part = copy_of(w, is_remote ? *operand->b : *operand);
+    part->is_part = operand->is_part && part->variable != NULL;
+    text = all(w, text, unchanged(w, part, is_remote ? operand : NULL));
+  }
+  return EXPAND_TEXT(w, "(%s)", text);
+}
+
+/* ---- the claim ---- */
+
+/* The formula is a conjunction of parts `[] (p)`. */
+static const char *condition_of(struct expand_writer *w, const struct promela_expr *e) {
+  if (e->kind == PROMELA_ALWAYS)
+    return expand_conjunct(w, e->a);
+  const char *first = condition_of(w, e->a);
+  return all(w, first, condition_of(w, e->b));
+}
+
+static void write_check(struct expand_writer *w, const char *holds, bool follows_step) {
+  expand_begin(w, "d_step");
+  if (follows_step)
+    expand_line(w, "assert(%s);", holds);
+  for (uint32_t i = 0; i < w->olds.n; i++)
+    expand_line(w, "%s;", w->olds.at[i].renewal);
+  expand_line(w, "assert(%s)", holds);
+  expand_end(w);
+}
+
+void expand_step_property(struct expand_writer *w, const struct promela_formula *formula) {
+  const char *holds = expand_fresh(w, EXPAND_TEXT(w, "%s_holds", formula->name));
+  w->olds.n = 0;
+  expand_put(w, "\n");
+  expand_line(w, "#define %s (%s)", holds, condition_of(w, formula->formula));
+  expand_line(w, "never %s { /* of steps: %s */", formula->name, EXPAND_UNREDUCED);
+  w->depth += 2;
+  if (w->ready != NULL)
+    expand_line(w, "!%s;", w->ready);
+  write_check(w, holds, false);
+  expand_put(w, ";");
+  expand_line(w, "do");
+  expand_line(w, ":: ");
+  w->continues_line = true;
+  w->depth += 3;
+  write_check(w, holds, true);
+  w->depth -= 3;
+  expand_line(w, "od");
+  expand_end(w);
+}
