@@ -348,10 +348,9 @@ static bool is_local(const struct promela_expr *e) {
 
 /* A claim has to repeat the guards of marked options, and enabled() ignores `timeout`. */
 static void check_for_fairness(struct expand_writer *w, const struct promela_expr *e) {
-  const struct ir_fairness *mark = w->proctype != NULL ? w->proctype->fairness : NULL;
-  const bool is_fair = w->has_premises && mark != NULL && mark->kind != IR_UNFAIR;
-  if (e->kind == PROMELA_TIMEOUT && (is_fair || w->instance != NULL))
-    expand_refuse(w, e->span, "fairness that depends on 'timeout'", "state it with variables");
+  if (e->kind == PROMELA_TIMEOUT && (w->conditions.n > 0 || w->instance != NULL))
+    expand_refuse(w, e->span, "'timeout' together with conditions of fairness",
+                  "use a condition on variables");
   else if (w->instance != NULL && (e->kind == PROMELA_C_EXPR || e->kind == PROMELA_REMOTE_VAR ||
                                    (e->kind == PROMELA_FIELD && is_local(e))))
     expand_refuse(w, e->span, "fairness that depends on embedded C, a local struct or P:x",

@@ -78,7 +78,7 @@ static const char *message_guard(struct expand_writer *w, const struct promela_s
   const struct expand_channel kind = expand_channel_of(w, stmt->a, &stmt->arguments);
   const char *channel = expand_value(w, stmt->a), *fields = "";
   if (kind.capacity == 0 || stmt->a->variable->owner != NULL)
-    return refuse_step(w, stmt->span, "a rendezvous, or a channel that is not a global buffer");
+    return refuse_step(w, stmt->span, "a channel that is local or not known");
   if (stmt->kind == PROMELA_SEND)
     return EXPAND_TEXT(w, "len(%s) < %u", channel, kind.capacity);
   for (uint32_t i = 0; i < stmt->arguments.n; i++) {
@@ -246,19 +246,19 @@ static void add_instance(struct expand_writer *w, uint32_t base, uint32_t stride
   add_condition(w, p->fairness, enabled, EXPAND_TEXT(w, "_last == %d", w->pid));
 }
 
-/* Why the tests would be wrong for a proctype with marks, or NULL. */
+/* Why the tests, or enabled() for any process, would be wrong; or NULL. */
 static const char *obstacle(const struct expand_writer *w, const struct promela_proctype *p) {
   const struct promela_model *m = w->model;
   for (uint32_t i = 0; i < m->proctypes.n; i++)
     if (m->proctypes.at[i]->is_run || m->proctypes.at[i]->exclusive.n > 0)
       return m->proctypes.at[i]->is_run ? "'run'" : "'xr' or 'xs'";
-  for (uint32_t i = 0; i < w->channels.n && is_condition(p->fairness); i++)
+  for (uint32_t i = 0; i < w->channels.n; i++)
     if (w->channels.at[i]->capacity == 0)
       return "a rendezvous channel";
   return m->uses_unless            ? "'unless'"
          : m->uses_priority        ? "priorities"
          : m->uses_pc_value        ? "pc_value()"
-         : p->provided != NULL     ? "'provided'"
+         : m->uses_provided        ? "'provided'"
          : p->deterministic        ? "a D_proctype"
          : p->kind == PROMELA_INIT ? "'init' as its process"
                                    : NULL;

@@ -4,9 +4,8 @@
  * expressions or X. Its translation is also slow beyond a few temporal operators. Such a
  * formula is translated here, and becomes a never claim of the same name.
  *
- * So does a formula under marks of fairness. Its claim accepts the violations that meet the
- * premises, and those that stop where no condition is enabled. The claim guesses that state and
- * ignores the rest of the run, so the processes, and their deadlocks, stay as they are.
+ * So does a formula under marks of fairness (premises.c). Its claim guesses where the run
+ * stops, and ignores the rest. So the processes, and their deadlocks, stay as they are.
  */
 #include "lang/ltl/format.h"
 #include "lang/ltl/stutter.h"
@@ -105,14 +104,13 @@ static const struct ltl_node *stopping(struct formula *f, const struct ltl_node 
   }
 }
 
-/* The formula for the runs that stop or are fair. */
+/* The formula for the runs that are fair, which may stop. */
 static const struct ltl_node *under_fairness(struct formula *f, const struct promela_expr *e) {
   const struct ltl_node *stop = atom_of(f, f->w->premises.idle, f->span);
   const struct ltl_node *round = atom_of(f, f->w->premises.round, f->span);
   const struct ltl_node *is_fair =
       make(f, LTL_ALWAYS, make(f, LTL_EVENTUALLY, round, NULL), NULL);
-  return make(f, LTL_IMPLIES, make(f, LTL_OR, make(f, LTL_EVENTUALLY, stop, NULL), is_fair),
-              stopping(f, node_of(f, e), stop));
+  return make(f, LTL_IMPLIES, is_fair, stopping(f, node_of(f, e), stop));
 }
 
 bool expand_is_invariant(const struct promela_expr *e) {
@@ -143,7 +141,9 @@ static const char *claim_text(struct expand_writer *w, const struct format_autom
 static bool write_claim(struct formula *f, const struct promela_formula *formula,
                         const struct ltl_node *root) {
   struct expand_writer *w = f->w;
-  const struct translate_options how = {true, TRANSLATE_ALL, TRANSLATE_STATES};
+  /* Simulation would split the labels of a fair claim into more guards than Cairn can check. */
+  const unsigned steps = f->is_fair ? TRANSLATE_REWRITE | TRANSLATE_CLEAN : TRANSLATE_ALL;
+  const struct translate_options how = {true, steps, TRANSLATE_STATES};
   const char *why, *macro[LTL_ATOMS];
   const struct buchi *buchi = f->has_too_many || root->height > LTL_HEIGHT
                                   ? NULL

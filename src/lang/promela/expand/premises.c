@@ -4,67 +4,77 @@
  * them in ghosts. `fair_due` waits for each condition in turn, and the run is fair if it
  * completes infinitely many rounds. A strong condition that is due may be excused for good, and
  * the claim then blocks if that is ever enabled again.
+ *
+ * Where no condition is enabled, the claim ends if stopping there violates the formula. That
+ * covers the states without successors. In those, Spin would repeat an atomic step of the claim
+ * without storing a state, so the claim takes none there.
  */
 #include "lang/ltl/syntax.h"
 #include "lang/promela/expand/writer.h"
 
 enum { MAX_CONDITIONS = 250 }; /* `fair_due` is a byte */
+enum { STOP = 1, ROUND = 2 };  /* the first two atoms */
+
+/* ---- definitions ---- */
 
 static const char *define(struct expand_writer *w, const char *wanted, const char *text) {
   const char *name = expand_fresh(w, wanted);
-  expand_line(w, "#define %s (%s)", name, *text == '\0' ? "true" : text);
+  expand_line(w, "#define %s (%s)", name, text);
   return name;
 }
 
-/* `excused` is NULL if no condition is strong. `met` has the tests of all turns, and `last` is
- * the value of `due` at the end of a round. */
-static void write_advance(struct expand_writer *w, const char *due, const char *excused,
-                          const char *met, uint32_t last) {
-  w->premises.advance = expand_fresh(w, "fair_advance");
-  expand_begin(w, EXPAND_TEXT(w, "inline %s()", w->premises.advance));
-  if (excused != NULL) {
-    expand_line(w, "if");
-    for (uint32_t i = 0; i < w->conditions.n; i++)
-      if (w->conditions.at[i].is_strong)
-        expand_line(w, ":: %s == %u -> %s[%u] = true", due, i, excused, i);
-    expand_line(w, ":: true");
-    expand_line(w, "fi;");
-  }
-  expand_line(w, "%s = (%s == %u -> 0 : %s + (%s))", due, due, last, due, met);
-  expand_end(w);
+static const char *some_process_moves(struct expand_writer *w) {
+  const char *text = "";
+  for (uint32_t i = 0, pid = 0; i < w->model->proctypes.n; i++)
+    for (uint32_t k = 0; k < w->model->proctypes.at[i]->n_active; k++)
+      text = expand_join(w, text, " || ", EXPAND_TEXT(w, "enabled(%u)", pid++));
+  return EXPAND_TEXT(w, "(%s)", text);
 }
 
-void expand_write_premises(struct expand_writer *w) {
-  const char *due = expand_helper(w, false, "byte", "fair_due", ""), *excused = NULL;
-  const char *idle = "", *kept = "", *met = "";
+static void define_rounds(struct expand_writer *w) {
+  const char *due = expand_helper(w, false, "byte", "fair_due", "");
+  const char *idle = "", *goes_on = some_process_moves(w), *met = "", *excuses = "";
   uint32_t n = w->conditions.n;
-  if (n > MAX_CONDITIONS) {
-    expand_refuse(w, w->model->first_fairness,
-                  EXPAND_TEXT(w, "more than %d conditions of fairness", MAX_CONDITIONS),
-                  "put a mark to the left of a binder, or use smaller ranges");
-    n = 0;
-  }
-  expand_put(w, "\n");
   for (uint32_t i = 0; i < n; i++) {
     const struct expand_condition *c = &w->conditions.at[i];
     const char *enabled = define(w, EXPAND_TEXT(w, "fair_enabled_%u", i), c->enabled);
     const char *waived = EXPAND_TEXT(w, "!%s", enabled);
     idle = expand_join(w, idle, " && ", waived);
     if (c->is_strong) {
-      excused = expand_helper(w, false, "bool", "fair_excused", EXPAND_TEXT(w, "[%u]", n));
+      const char *excused =
+          expand_helper(w, false, "bool", "fair_excused", EXPAND_TEXT(w, "[%u]", n));
       waived = EXPAND_TEXT(w, "%s[%u]", excused, i);
-      kept = expand_join(w, kept, " && ", EXPAND_TEXT(w, "!(%s && %s)", waived, enabled));
+      goes_on = EXPAND_TEXT(w, "%s && !(%s && %s)", goes_on, waived, enabled);
+      excuses = EXPAND_TEXT(w, "%s :: %s == %u && !%s -> %s = true", excuses, due, i, enabled,
+                            waived);
     }
     met = expand_join(w, met, " || ",
                       EXPAND_TEXT(w, "(%s == %u && (%s || %s))", due, i, waived, c->taken));
   }
   if (w->taken_ghost != NULL)
-    met = expand_join(w, met, " || ",
-                      EXPAND_TEXT(w, "(%s == %u && %s == 0)", due, n++, w->taken_ghost));
+    met = EXPAND_TEXT(w, "%s || (%s == %u && %s == 0)", met, due, n++, w->taken_ghost);
+  met = define(w, "fair_met", met);
   w->premises.idle = define(w, "fair_idle", idle);
-  w->premises.kept = define(w, "fair_kept", kept);
   w->premises.round = define(w, "fair_round", EXPAND_TEXT(w, "%s == %u", due, n));
-  write_advance(w, due, excused, define(w, "fair_met", met), n);
+  w->premises.goes_on = define(w, "fair_goes_on", goes_on);
+  w->premises.advance = expand_fresh(w, "fair_advance");
+  expand_line(w, "#define %s %s%s = (%s -> 0 : %s + %s)", w->premises.advance,
+              *excuses == '\0' ? "" : EXPAND_TEXT(w, "if%s :: true fi; ", excuses), due,
+              w->premises.round, due, met);
+}
+
+void expand_write_premises(struct expand_writer *w) {
+  expand_put(w, "\n");
+  if (w->conditions.n > MAX_CONDITIONS)
+    expand_refuse(w, w->model->first_fairness,
+                  EXPAND_TEXT(w, "more than %d conditions of fairness", MAX_CONDITIONS),
+                  "put a mark to the left of a binder, or use smaller ranges");
+  if (w->conditions.n > 0 && w->conditions.n <= MAX_CONDITIONS) {
+    define_rounds(w);
+  } else {
+    w->premises.idle = define(w, "fair_idle", "true");
+    w->premises.round = define(w, "fair_round", "true");
+  }
 }
 
 /* ---- the claim ---- */
@@ -76,31 +86,60 @@ static const char *state_name(struct expand_writer *w, const struct buchi *b, ui
   return EXPAND_TEXT(w, "%s_S%u", accepts ? "accept" : "T0", state);
 }
 
-static const char *cube_text(struct expand_writer *w, struct label_cube cube,
-                             const char *const *atom) {
-  const char *text = w->premises.kept;
-  for (uint32_t i = 0; i < LTL_ATOMS; i++)
-    if (((cube.yes | cube.no) >> i & 1) != 0)
-      text = EXPAND_TEXT(w, "%s && %s%s", text, (cube.no >> i & 1) != 0 ? "!" : "", atom[i]);
+/* The letters with which the run stops, or goes on. A claim need not count each round. */
+static struct label part_of(struct arena *arena, struct label label, bool stops) {
+  const uint64_t both = STOP | ROUND;
+  struct label part = {0};
+  for (const struct label_cube *c = label.at; c < label.at + label.n; c++)
+    if (((stops ? c->no : c->yes) & STOP) == 0) {
+      const struct label_cube cube = {stops ? c->yes & ~both : c->yes, c->no & ~both};
+      part = label_or(arena, part, label_of_cube(arena, cube));
+    }
+  return part;
+}
+
+static const char *label_text(struct expand_writer *w, struct label label,
+                              const char *const *atom) {
+  const char *text = "";
+  for (const struct label_cube *c = label.at; c < label.at + label.n; c++) {
+    const char *cube = (c->yes | c->no) == 0 ? "true" : "";
+    for (uint32_t i = 0; i < LTL_ATOMS; i++)
+      if (((c->yes | c->no) >> i & 1) != 0)
+        cube = expand_join(w, cube, " && ",
+                           EXPAND_TEXT(w, "%s%s", (c->no >> i & 1) != 0 ? "!" : "", atom[i]));
+    text = expand_join(w, text, " || ", cube);
+  }
   return text;
+}
+
+/* A stop decides the formula, and every state accepts some word. So any edge that permits a
+ * stop shows a violation. */
+static void write_state(struct expand_writer *w, const struct buchi *b, uint32_t state,
+                        const char *const *atom) {
+  struct label stops = {0};
+  expand_line(w, "%s:", state_name(w, b, state));
+  w->depth += 2;
+  expand_line(w, "do");
+  for (uint32_t i = b->first[state]; i < b->first[state + 1]; i++) {
+    const char *guard = label_text(w, part_of(w->arena, b->edge[i].label, false), atom);
+    stops = label_or(w->arena, stops, part_of(w->arena, b->edge[i].label, true));
+    if (*guard != '\0')
+      expand_line(w, ":: %s; goto %s",
+                  w->premises.advance == NULL
+                      ? EXPAND_TEXT(w, "(%s)", guard)
+                      : EXPAND_TEXT(w, "atomic { %s && (%s) -> %s }", w->premises.goes_on,
+                                    guard, w->premises.advance),
+                  state_name(w, b, b->edge[i].to));
+  }
+  expand_line(w, ":: %s && (%s) -> goto accept_stop", w->premises.idle,
+              stops.n == 0 ? "false" : label_text(w, stops, atom));
+  expand_line(w, "od;");
+  w->depth -= 2;
 }
 
 void expand_fair_claim(struct expand_writer *w, const struct buchi *b,
                        const char *const *atom) {
-  for (uint32_t i = 0; i < b->n_states; i++) {
-    const uint32_t state = (b->initial + i) % b->n_states;
-    const bool has_edges = b->first[state] < b->first[state + 1];
-    expand_line(w, "%s:", state_name(w, b, state));
-    expand_line(w, has_edges ? "  do" : "  false;");
-    for (const struct buchi_edge *e = b->edge + b->first[state];
-         e < b->edge + b->first[state + 1]; e++)
-      for (uint32_t k = 0; k < e->label.n; k++) {
-        struct label_cube cube = e->label.at[k];
-        cube.no &= ~UINT64_C(1); /* a run need not stop where it may */
-        expand_line(w, "  :: atomic { %s -> %s() }; goto %s", cube_text(w, cube, atom),
-                    w->premises.advance, state_name(w, b, e->to));
-      }
-    expand_put(w, has_edges ? "\n  od;" : "");
-  }
-  expand_line(w, "}");
+  for (uint32_t i = 0; i < b->n_states; i++)
+    write_state(w, b, (b->initial + i) % b->n_states, atom);
+  expand_put(w, "\naccept_stop:\n  skip\n}");
 }

@@ -77,13 +77,16 @@ const char *expand_old(struct expand_writer *w, const struct promela_expr *e) {
   for (uint32_t i = 0; i < w->olds.n; i++)
     if (strcmp(w->olds.at[i].value, value) == 0)
       return w->olds.at[i].ghost;
-  struct expand_old old = {value, new_ghost(w, type, *test == '\0' ? "" : "[1]"), NULL};
+  struct expand_old old = {value, new_ghost(w, type, *test == '\0' ? "" : "[1]"), NULL, NULL};
   if (*test == '\0') {
     old.renewal = EXPAND_TEXT(w, "%s = (%s)", old.ghost, value);
+    old.is_current = EXPAND_TEXT(w, "%s == (%s)", old.ghost, value);
   } else {
     const char *fails = new_ghost(w, "bool", "");
     old.renewal = EXPAND_TEXT(w, "%s = !(%s); %s[0] = (%s -> 0 : (%s))", fails, test, old.ghost,
                               fails, value);
+    old.is_current = EXPAND_TEXT(w, "%s == !(%s) && (%s || %s[0] == (%s))", fails, test, fails,
+                                 old.ghost, value);
     old.ghost = EXPAND_TEXT(w, "%s[%s]", old.ghost, fails);
   }
   *ARENA_PUSH(w->arena, &w->olds) = old;
@@ -160,32 +163,40 @@ static const char *condition_of(struct expand_writer *w, const struct promela_ex
   return all(w, first, condition_of(w, e->b));
 }
 
-static void write_check(struct expand_writer *w, const char *holds, bool follows_step) {
-  expand_begin(w, "d_step");
-  if (follows_step)
-    expand_line(w, "assert(%s);", holds);
+/* Spin allows no remote reference in a d_step. `rests` is NULL in the initial state. */
+static void write_check(struct expand_writer *w, const char *holds, const char *rests) {
+  expand_begin(w, "atomic");
+  if (rests != NULL)
+    expand_line(w, "!%s -> assert(%s);", rests, holds);
   for (uint32_t i = 0; i < w->olds.n; i++)
     expand_line(w, "%s;", w->olds.at[i].renewal);
   expand_line(w, "assert(%s)", holds);
   expand_end(w);
 }
 
+/* Where no process can move, Spin would repeat an atomic step without storing a state. So the
+ * claim takes a plain one if the property holds and the ghosts are current. */
 void expand_step_property(struct expand_writer *w, const struct promela_formula *formula) {
   const char *holds = expand_fresh(w, EXPAND_TEXT(w, "%s_holds", formula->name));
+  const char *rests = expand_fresh(w, EXPAND_TEXT(w, "%s_rests", formula->name)), *test = holds;
   w->olds.n = 0;
   expand_put(w, "\n");
   expand_line(w, "#define %s (%s)", holds, condition_of(w, formula->formula));
+  for (uint32_t i = 0; i < w->olds.n; i++)
+    test = all(w, test, w->olds.at[i].is_current);
+  expand_line(w, "#define %s (%s)", rests, test);
   expand_line(w, "never %s { /* of steps: %s */", formula->name, EXPAND_UNREDUCED);
   w->depth += 2;
   if (w->ready != NULL)
     expand_line(w, "!%s;", w->ready);
-  write_check(w, holds, false);
+  write_check(w, holds, NULL);
   expand_put(w, ";");
   expand_line(w, "do");
+  expand_line(w, ":: %s", rests);
   expand_line(w, ":: ");
   w->continues_line = true;
   w->depth += 3;
-  write_check(w, holds, true);
+  write_check(w, holds, rests);
   w->depth -= 3;
   expand_line(w, "od");
   expand_end(w);

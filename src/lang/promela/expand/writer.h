@@ -69,7 +69,7 @@ struct expand_writer {
   } conditions;
   struct {
     const char *idle, *round; /* macros: no condition is enabled; a round of them is complete */
-    const char *kept, *advance; /* the guard and the inline that each step of a claim has */
+    const char *goes_on, *advance; /* the guard and effect of a claim's step, or NULL */
   } premises;
   const char *taken_ghost; /* NULL if no option is marked */
   /* Unless NULL, an expression of this proctype is written as a claim sees it in process `pid`.
@@ -80,7 +80,7 @@ struct expand_writer {
   /* The old values of the current property of steps. */
   struct {
     struct expand_old {
-      const char *value, *ghost, *renewal;
+      const char *value, *ghost, *renewal, *is_current;
     } * at;
     uint32_t n, capacity;
   } olds;
@@ -200,7 +200,7 @@ void expand_find_conditions(struct expand_writer *);
 void expand_warn_of_fairness(struct expand_writer *);
 /* Writes the definitions of w->premises. */
 void expand_write_premises(struct expand_writer *);
-/* The rest of a claim after its head. Atom 0 says that the run stops here. */
+/* The rest of a claim after its head. Atoms 0 and 1 are `idle` and `round`. */
 void expand_fair_claim(struct expand_writer *, const struct buchi *, const char *const *atom);
 /* The text for old(e), and for an UNCHANGED. Both add to w->olds. */
 const char *expand_old(struct expand_writer *, const struct promela_expr *);
