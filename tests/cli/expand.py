@@ -10,6 +10,9 @@ from pathlib import Path
 
 from harness import large, main
 
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+import spin_answers  # noqa: E402
+
 UNREDUCED = ["--plan", "none", "--claim", "none", "--keep-going", "--max-states", "20000"]
 BAG = "chan c = [2] unordered of { byte }; byte x;\n"
 
@@ -36,7 +39,8 @@ def same(t, text, more=0):
 
 
 def check_protocols(t):
-    for name, words, states in (("twophase", [], 288), ("ewd840", [], 303), ("allocator", ["--vary", "C=4"], 2304),
+    """The allocator has 2,304 states without the ghost for its marked options."""
+    for name, words, states in (("twophase", [], 288), ("ewd840", [], 303), ("allocator", ["--vary", "C=4"], 13312),
                                 ("paxos", ["-D", "K=4"], 10321)):
         expand(t, str(Path(t.source, "tests", "protocols", f"{name}.pml")), *words)
         assert result(t, "plain.pml")[1] == states, name
@@ -178,6 +182,74 @@ active [2] proctype P() {
   if :: skip :: c!0, _pid fi
 }"""), "--plan-after", "1", "--threads", "1", "--no-deadlock")
     assert answer["symmetry"]["applied"]
+
+
+# Models with marks or properties of steps, and whether their formula holds.
+FAIR = "bit x, done; active %s\nltl f { %s }"
+STEPS = "typedef T { bit b; short s[2] }; T t[2]; byte i, a[2][2];\nactive proctype P() { %s }\nltl f { [] (%s) }"
+MARKED = [(FAIR % (process, formula), holds) for process, formula, holds in [
+    ("proctype P() { do :: fair done = 1 :: x = !x od }", "<> done", True),
+    ("proctype P() { bit l; do :: fair done = 1 :: l = 1; l = 0 od } active fair proctype Q() { do :: x = !x od }",
+     "<> done", False),
+    ("fair proctype P() { do :: fair atomic { x -> done = 1 } :: x = !x od }", "<> done", False),
+    ("fair proctype P() { do :: strongly fair atomic { x -> done = 1 } :: x = !x od }", "<> done", True),
+    ("fair proctype P() { do :: unfair done = 1 od }", "<> done", False),
+    ("unfair proctype P() { done = 1 }", "<> done", False),
+    ("fair proctype P() { x = 1; done = 1 }", "X x && X X done", True),
+    ("fair proctype P() { x = 1; if :: unfair done = 1 fi }", "X x && (X X done || [] !done)", True),
+    ("fair proctype P() { x = 1; if :: unfair done = 1 fi }", "!done W (x && done)", True),
+    ("fair proctype P() { x = 1; if :: unfair done = 1 fi }", "x V !done", True),
+    ("proctype P() { do :: fair d_step { if :: x -> x = 0 :: else -> done = 1 fi } od }", "<> done", True),
+    ("proctype P() { { do :: fair x -> break :: fair x = 1 od }; if :: fair done = 1 fi }", "<> done", True),
+    ("fair proctype P() { byte k; for (k : 0 .. 1) { do :: fair done = 1 :: x = !x od } }", "<> done", True),
+    ("fair proctype P() { bit l[2]; l[1] = 1; do :: unfair x = !x :: l[1] -> done = 1 od }", "<> x", False),
+]] + [(STEPS % (body, formula), holds) for body, formula, holds in [
+    ("t[1].s[1] = 300", "unchanged(t[0], a, t[1].b)", True),
+    ("t[1].s[1] = 256", "unchanged(t)", False),
+    ("a[1][1] = 1", "unchanged(a[0]) && !unchanged(a[1]) == (a[1][1] > old(a[1][1]))", True),
+    ("i = 1; i = 2; i = 3", "old(i) < 2 -> old(a[i][0] + 4 / (2 - i)) > 0", True),
+    ("i = 1; i = 2; i = 3", "old(a[i][0]) == 0", False),
+    ("do :: i++ od", "i != old(i)", False),
+    ("atomic { i = 1; i = 0 }; L: a[0][0] = 1", "unchanged(i) && (unchanged(a) || old(P@L))", True),
+]]
+
+
+def check_marks_and_steps(t):
+    for text, holds in MARKED:
+        expand(t, t.file("m.pml", text))
+        for model in "m.pml", "plain.pml":
+            t.run("check", model, "--no-deadlock", "--force", status=0 if holds else 1)
+
+
+@large
+def check_marks_and_steps_in_spin(t):
+    t.need("spin")
+    for text, holds in MARKED:
+        found = spin_answers.run_pan(expand(t, t.file("m.pml", text)), "", "-a -m10000", False, 100000)
+        assert not isinstance(found, str) and (found[2] == 0) == holds and "too deep" not in found, (text, found)
+
+
+def check_warnings_of_marks(t):
+    process = "proctype P() { do :: fair done = 1 od }"
+    assert "written as premises" in t.run("expand", t.file("m.pml", FAIR % (process, "<> done"))).stderr
+    assert "left out" in t.run("expand", t.file("m.pml", FAIR % (process, "[] !x"))).stderr
+    assert "fair" not in same(t, FAIR % (process, "[] !x"))
+
+
+def check_refusals_of_marks(t):
+    for process, says in (
+            ("proctype P() { if :: x :: fair else fi }", "an 'else'"),
+            ("proctype P() { if :: fair timeout fi }", "'timeout'"),
+            ("proctype P() { if :: fair do :: x = 1 od fi }", "a label or loop"),
+            ("proctype P() { if :: fair select (x : 0 .. 1) fi }", "this kind of statement"),
+            ("proctype P() { chan c = [1] of { bit }; if :: fair c!1 fi }", "a channel that is local"),
+            ("fair proctype P() { chan c = [0] of { bit }; c!1 }", "a rendezvous channel"),
+            ("fair proctype P() { run Q() } proctype Q() { done = 1 }", "'run'"),
+            ("fair proctype P() { done = 1 unless x }", "'unless'"),
+            ("fair proctype P() { progress: done = 1 }", "this label"),
+            ("fair proctype P() { done = 1 } never { !done }", "a never claim"),
+            ("proctype P() { if :: any (i : 0 .. 250) fair done = 1 fi }", "more than 250 conditions")):
+        assert t.error("expand", t.file("m.pml", FAIR % (process, "<> done")), says=says).stdout == ""
 
 
 if __name__ == "__main__":
