@@ -32,7 +32,7 @@ static const char *some_process_moves(struct expand_writer *w) {
 }
 
 static void define_rounds(struct expand_writer *w) {
-  const char *due = expand_helper(w, false, "byte", "fair_due", "");
+  const char *due = expand_helper(w, false, "byte", "fair_due", ""), *excused = NULL;
   const char *idle = "", *goes_on = some_process_moves(w), *met = "", *excuses = "";
   uint32_t n = w->conditions.n;
   for (uint32_t i = 0; i < n; i++) {
@@ -41,12 +41,11 @@ static void define_rounds(struct expand_writer *w) {
     const char *waived = EXPAND_TEXT(w, "!%s", enabled);
     idle = expand_join(w, idle, " && ", waived);
     if (c->is_strong) {
-      const char *excused =
-          expand_helper(w, false, "bool", "fair_excused", EXPAND_TEXT(w, "[%u]", n));
+      excused = expand_helper(w, false, "bool", "fair_excused", EXPAND_TEXT(w, "[%u]", n + 2));
       waived = EXPAND_TEXT(w, "%s[%u]", excused, i);
       goes_on = EXPAND_TEXT(w, "%s && !(%s && %s)", goes_on, waived, enabled);
-      excuses = EXPAND_TEXT(w, "%s :: %s == %u && !%s -> %s = true", excuses, due, i, enabled,
-                            waived);
+      excuses =
+          expand_join(w, excuses, " || ", EXPAND_TEXT(w, "(%s == %u && !%s)", due, i, enabled));
     }
     met = expand_join(w, met, " || ",
                       EXPAND_TEXT(w, "(%s == %u && (%s || %s))", due, i, waived, c->taken));
@@ -59,8 +58,10 @@ static void define_rounds(struct expand_writer *w) {
   w->premises.goes_on = define(w, "fair_goes_on", goes_on);
   w->premises.advance = expand_fresh(w, "fair_advance");
   expand_line(w, "#define %s %s%s = (%s -> 0 : %s + %s)", w->premises.advance,
-              *excuses == '\0' ? "" : EXPAND_TEXT(w, "if%s :: true fi; ", excuses), due,
-              w->premises.round, due, met);
+              excused == NULL
+                  ? ""
+                  : EXPAND_TEXT(w, "if :: %s[%s] = (%s) :: true fi; ", excused, due, excuses),
+              due, w->premises.round, due, met);
 }
 
 void expand_write_premises(struct expand_writer *w) {
