@@ -141,9 +141,7 @@ static const char *claim_text(struct expand_writer *w, const struct format_autom
 static bool write_claim(struct formula *f, const struct promela_formula *formula,
                         const struct ltl_node *root) {
   struct expand_writer *w = f->w;
-  /* Simulation would split the labels of a fair claim into more guards than Cairn can check. */
-  const unsigned steps = f->is_fair ? TRANSLATE_REWRITE | TRANSLATE_CLEAN : TRANSLATE_ALL;
-  const struct translate_options how = {true, steps, TRANSLATE_STATES};
+  const struct translate_options how = {true, TRANSLATE_ALL, TRANSLATE_STATES};
   const char *why, *macro[LTL_ATOMS];
   const struct buchi *buchi = f->has_too_many || root->height > LTL_HEIGHT
                                   ? NULL
