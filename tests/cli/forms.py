@@ -3,7 +3,7 @@
 
     forms.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 
-The counts of tests/protocols are those of TLC on the same protocols.
+The verdicts and counts of tests/protocols/expected.tsv are those of TLC on the same protocols.
 """
 
 import subprocess
@@ -59,27 +59,31 @@ def holds(t, declarations, condition):
 
 # ---- meaning ----
 
-def check_counts_of_protocols(t):
-    for name, expected in ("twophase", 288), ("paxos", 3921), ("ewd840", 302), ("allocator", 400), ("lamport", 10209):
-        assert states(t, protocol(t, name), *UNREDUCED) == expected, name
-    for name in "twophase", "paxos", "ewd840", "lamport":
-        t.run("check", protocol(t, name))
-        t.run("check", protocol(t, name), "-D", "BUG", status=1)
+def try_rows(t, is_wanted, ways):
+    """Rows of tests/protocols/expected.tsv: the verdict of the plain command, and the unreduced count in each way."""
+    lines = Path(t.source, "tests", "protocols", "expected.tsv").read_text().splitlines()[1:]
+    rows = [row for row in (line.split("\t") for line in lines) if is_wanted(row[0], int(row[3] or 0))]
+    assert rows
+    for name, options, status, count, _ in rows:
+        words = [protocol(t, Path(name).stem), *options.split()]
+        t.run("check", *words, "--force", status=int(status))
+        for way in ways if count else []:
+            assert states(t, *words, *UNREDUCED, *way) == int(count), (words, way)
+
+
+def check_small_protocols(t):
+    try_rows(t, lambda name, count: name != "raft.pml" and count <= 10209, [[]])
 
 
 @large
-def check_counts_of_larger_protocols(t):
-    for name, size, expected in [
-            ("twophase", "N=6", 50816), ("paxos", "K=4", 10321), ("ewd840", "N=5", 7742), ("ewd840", "N=6", 36990),
-            ("allocator", "C=4", 2304)]:
-        for way in WAYS[0], WAYS[2]:
-            assert states(t, protocol(t, name), "-D", size, *UNREDUCED, *way) == expected, (name, size, way)
-    assert states(t, protocol(t, "lamport"), "-D", "TOP=5", *UNREDUCED) == 270115
+def check_larger_protocols(t):
+    try_rows(t, lambda name, count: 2000 < count <= 50816, [WAYS[0], WAYS[2]])
+    try_rows(t, lambda name, count: count == 270115, [[]])
 
 
 @huge
-def check_the_largest_count(t):
-    assert states(t, protocol(t, "lamport"), "-D", "TOP=6", *UNREDUCED) == 724274
+def check_the_largest_protocols(t):
+    try_rows(t, lambda name, count: name == "raft.pml" or count > 270115, [[]])
 
 
 def check_values_of_quantifiers(t):
@@ -270,10 +274,10 @@ def check_symmetry_with_a_broadcast_that_opens_a_step(t):
 
 @large
 def check_raft(t):
-    assert states(t, protocol(t, "raft"), *SMALL_RAFT, "--claim", "none", "--reduce", "dead") == 61653
-    assert states(t, protocol(t, "raft"), *SMALL_RAFT, "--claim", "none", "--reduce", "dead,symmetry") < 61653 / 5.9
+    assert states(t, protocol(t, "raft-unordered"), *SMALL_RAFT, "--claim", "none", "--reduce", "dead") == 61653
+    assert states(t, protocol(t, "raft-unordered"), *SMALL_RAFT, "--claim", "none", "--reduce", "dead,symmetry") < 61653 / 5.9
     for size in [], ["-D", "K=2", "-D", "T=1"], ["-D", "T=4", "-D", "L=1", "-D", "ELECTED"]:
-        assert "symmetry    permutations of server[0] to server[2]" in t.run("info", protocol(t, "raft"), *size).stdout
+        assert "symmetry    permutations of server[0] to server[2]" in t.run("info", protocol(t, "raft-unordered"), *size).stdout
 
 
 def check_predecessors(t):
