@@ -2,9 +2,10 @@
  *
  * A *condition* is a set of steps of one process. An event *takes* it if the process begins
  * its part of the event with one of these, and a state *enables* it likewise (ts_mover says
- * which). A fair run takes a weak condition infinitely often if it is always enabled from some
- * point on, and a strong one if it is enabled infinitely often. A run may also *stop* in any
- * state that enables none.
+ * which). A receive by which control *returns* to a process within an event takes conditions,
+ * but enables none. A fair run takes a weak condition infinitely often if it is always enabled
+ * from some point on, and a strong one if it is enabled infinitely often. A run may also *stop*
+ * in any state that enables none.
  */
 #ifndef CAIRN_TS_FAIRNESS_H
 #define CAIRN_TS_FAIRNESS_H
@@ -26,6 +27,8 @@ struct ts_fairness {
   uint32_t n_conditions; /* 0 if all marks are `unfair` */
   const struct ts_fair_condition *condition;
   const uint64_t *idle; /* a bitmap of the actions whose events cannot enable a condition */
+  /* Control may return by a receive that, as a first step, would enable a further condition. */
+  bool may_return;
 };
 
 /* Those under which a product is searched; NULL for any other system. */

@@ -71,13 +71,32 @@ bool movers_omit(const struct ts_shape *shape, uint32_t previous, uint32_t actio
          shape->action[previous].mover->component == shape->action[action].mover->component;
 }
 
+/* True if the process of a traced step has made an earlier one in the event. */
+static bool has_moved(const struct movers *m, uint32_t at) {
+  const struct ts_action *action = m->ts->shape->action;
+  const uint32_t *word = m->trace.at, component = action[word[at + 3]].mover->component;
+  while ((at = word[at + 2]) != TS_NONE)
+    if (action[word[at + 3]].mover->component == component)
+      return true;
+  return false;
+}
+
 /* Follows the steps of the traced event from the last one back. */
 static void visit_steps(const struct movers *m, movers_visit *visit, void *context) {
   const struct ts_trace *t = &m->trace;
   for (uint32_t at = t->last; at != TS_NONE && at + 3 < t->capacity; at = t->at[at + 2]) {
     const uint32_t before = t->at[at + 2], action = t->at[at + 3];
-    if (!movers_omit(m->ts->shape, before == TS_NONE ? TS_NONE : t->at[before + 3], action))
+    const struct ts_mover *mover = m->ts->shape->action[action].mover;
+    if (movers_omit(m->ts->shape, before == TS_NONE ? TS_NONE : t->at[before + 3], action))
+      continue;
+    if (m->ts->shape->fairness != NULL && has_moved(m, at)) {
+      struct ts_mover returning = *mover;
+      returning.n_enabled = 0;
+      returning.is_unfair = true; /* it obliges nobody */
+      visit(context, &returning);
+    } else {
       movers_of_action(m, action, visit, context);
+    }
   }
 }
 

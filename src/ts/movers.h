@@ -4,6 +4,7 @@
  * an atomic sequence. It is enabled if it takes part in some event of the state. Fairness and
  * the description of a lasso share this definition. In a model that states its fairness, only
  * the step with which a process begins its part is visited, since that decides its conditions.
+ * If control returns to the process, that receive is visited too, but enables no condition.
  */
 #ifndef CAIRN_TS_MOVERS_H
 #define CAIRN_TS_MOVERS_H

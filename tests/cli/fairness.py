@@ -105,6 +105,26 @@ active proctype R() { end: do :: %s c?_ -> done = true :: c?_ od }
         verdicts(t, fair % (send, "unfair") + FINISHES, 1)
 
 
+def check_an_answer_within_the_same_step_enables_nothing(t):
+    text = """bool done; chan ask = [0] of { bit }, answer = [0] of { bit };
+active %s proctype client() { end: do :: %s od }
+active proctype server() { end: do :: atomic { ask?_; done = true; answer!0 } od }""" + FINISHES
+    for mark, options, status in (("fair", "unfair ask!0; answer?_", 1), ("fair", "unfair ask!0 :: answer?_", 1),
+                                  ("", "ask!0; if :: fair answer?_ fi", 1), ("", "fair ask!0; answer?_", 0),
+                                  ("fair", "ask!0; answer?_", 0)):
+        verdicts(t, text % (mark, options), status)
+    shown = t.run("check", t.file("m.pml", text % ("fair", "unfair ask!0; answer?_")), "--engine", "symbolic",
+                  "--force", status=1)
+    assert "chain of rendezvous" in shown.stderr and "fair proctype client" not in shown.stdout, shown
+
+
+def check_an_answer_within_the_same_step_takes_its_condition(t):
+    verdicts(t, """bool done; chan ask = [0] of { bit }, answer = [0] of { bit };
+active proctype client() { do :: fair ask!0 :: strongly fair answer?_ od }
+active proctype server() { do :: atomic { ask?_; answer!0 } od }
+active proctype other() { answer!0; done = true }""" + FINISHES, 1)
+
+
 def check_a_removed_process_owes_nothing(t):
     verdicts(t, """bool done;
 fair proctype W() { if :: strongly fair done = true :: skip fi }

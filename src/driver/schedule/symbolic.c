@@ -12,6 +12,7 @@
 
 #include "base/bits.h"
 #include "base/clock.h"
+#include "ts/fairness.h"
 
 #include <assert.h>
 #include <math.h>
@@ -187,6 +188,15 @@ static void go_on_beside(struct scheduler *sched) {
   symbolic_start(sched->sets->engine, UINT64_MAX, false);
 }
 
+static const char *why_open(const struct scheduler *sched, uint32_t task,
+                            const struct claim *claim) {
+  if (claim == NULL || session_may_answer(sched->tasks, task))
+    return "was not decided on sets";
+  return claim->assumes_fairness && sched->plan->loaded->ts->shape->fairness->may_return
+             ? "assumes fairness across a chain of rendezvous"
+             : "has variables";
+}
+
 static void note_open_tasks(const struct scheduler *sched) {
   const struct plan *plan = sched->plan;
   if (plan->o->value[OPTION_QUIET].given || sched->stop->ended_by != SEARCH_NO_LIMIT)
@@ -196,9 +206,7 @@ static void note_open_tasks(const struct scheduler *sched) {
     if (tasks_is_open(sched->tasks, i) && plan->queries.n == 0 &&
         (claim == NULL || claim->too_large == NULL))
       fprintf(plan->o->messages, "note: %s %s, so the explicit engine checks it\n",
-              claim == NULL ? "safety" : claim->description,
-              claim == NULL || session_may_answer(sched->tasks, i) ? "was not decided on sets"
-                                                                   : "has variables");
+              claim == NULL ? "safety" : claim->description, why_open(sched, i, claim));
   }
 }
 

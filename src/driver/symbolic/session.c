@@ -8,6 +8,7 @@
 #include "base/hash_chain.h"
 #include "net/conditions.h"
 #include "net/decide/ctl.h"
+#include "ts/fairness.h"
 #include "ts/stepper.h"
 
 #include <assert.h>
@@ -211,6 +212,8 @@ static bool has_variables(const struct ts_shape *shape, const struct claim *clai
 static bool can_check(const struct ts_shape *shape, const struct claim *claim) {
   if (sets_is_invariant(shape, claim))
     return true;
+  if (claim->assumes_fairness && shape->fairness->may_return)
+    return false; /* an inner state does not tell which processes have moved */
   const bool has_transient_states = claim->first_transient != 0;
   return claim->goal == NULL && !claim->is_of_steps && claim->too_large == NULL &&
          !has_transient_states && !has_variables(shape, claim);

@@ -140,6 +140,15 @@ const bool *atomic_may_meet(const struct ir_model *m, const struct ir_process *p
   return by_edge;
 }
 
+bool atomic_may_relay(const struct ir_model *m, const struct ir_process *p) {
+  const bool *meets = may_reach_rendezvous(m, p);
+  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
+    if (may_be_rendezvous(m, e) && !e->operation->is_send && atomic_continues(p, e) &&
+        meets[e->to])
+      return true;
+  return false;
+}
+
 /* Under fairness, merge.c must not merge a step from such a location, since it may enable the
  * partner. */
 const bool *atomic_may_end_at_rendezvous(const struct ir_model *m, const struct ir_process *p) {

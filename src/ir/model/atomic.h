@@ -45,6 +45,9 @@ const bool **atomic_may_never_end(const struct ir_model *);
 /* By edge: true if a sequence that begins with it may take part in a rendezvous. */
 const bool *atomic_may_meet(const struct ir_model *, const struct ir_process *);
 
+/* True if the process may receive in a rendezvous, and pass control on by another one. */
+bool atomic_may_relay(const struct ir_model *, const struct ir_process *);
+
 /* True where a sequence may end at a location from which a rendezvous is possible. */
 const bool *atomic_may_end_at_rendezvous(const struct ir_model *, const struct ir_process *);
 

@@ -1,6 +1,7 @@
 /* conditions.c - turns the marks of fairness into the conditions of each instance, and says
  * which of them each step takes and enables. See ts/fairness.h. */
 #include "ir/ir.h"
+#include "ir/model/atomic.h"
 #include "ir/model/static_value.h"
 
 #include "base/bits.h"
@@ -83,6 +84,24 @@ static void list_conditions(const struct builder *b, const struct ir_edge *e,
   mover->n_taken = list.n;
 }
 
+/* Without marks on options, all steps of a process enable the same condition. */
+static bool enables_by_receive(const struct ir_move *move, const struct ts_mover *mover) {
+  const struct ir_operation *o = move->edge->operation;
+  return o != NULL && !o->is_send && mover->may_meet && mover->n_enabled > 0 &&
+         move->process->n_option_marks > 0;
+}
+
+static bool may_return(const struct ir_model *m, const struct ir_actions *actions,
+                       struct ts_mover **mover) {
+  bool relays = false;
+  for (uint32_t i = 0; i < m->n_processes && !relays; i++)
+    relays = atomic_may_relay(m, m->process[i]);
+  for (uint32_t a = 0; relays && a < actions->n; a++)
+    if (enables_by_receive(actions->at[a].move, mover[a]))
+      return true;
+  return false;
+}
+
 void ir_add_conditions(const struct ir_model *m, const struct ir_actions *actions,
                        struct ts_mover **mover, struct ts_shape *shape) {
   struct builder b = {.model = m};
@@ -99,7 +118,8 @@ void ir_add_conditions(const struct ir_model *m, const struct ir_actions *action
       }
     }
   struct ts_fairness *fairness = ARENA_NEW(m->arena, struct ts_fairness);
-  *fairness = (struct ts_fairness){b.conditions.n, b.conditions.at, idle};
+  *fairness = (struct ts_fairness){b.conditions.n, b.conditions.at, idle,
+                                   may_return(m, actions, mover)};
   shape->fairness = fairness;
 }
 
