@@ -125,6 +125,16 @@ active proctype server() { do :: atomic { ask?_; answer!0 } od }
 active proctype other() { answer!0; done = true }""" + FINISHES, 1)
 
 
+def check_a_marked_option_cannot_begin_with_an_unless(t):
+    text = "bool done, go; active fair proctype P() { %s }" + FINISHES
+    for body in ("if :: unfair go unless done = true fi", "if :: fair { L: { go } unless { done = true } } fi",
+                 "if :: unfair if :: go :: go unless done = true fi fi"):
+        answer = t.run("check", t.file("m.pml", text % body), status=2)
+        assert "cannot begin with an unless" in answer.stderr, answer.stderr
+    verdicts(t, text % "{ if :: unfair go fi } unless done = true", 0)
+    verdicts(t, text % "if :: unfair skip; go unless done = true fi", 1)
+
+
 def check_a_removed_process_owes_nothing(t):
     verdicts(t, """bool done;
 fair proctype W() { if :: strongly fair done = true :: skip fi }

@@ -52,6 +52,21 @@ static void refuse_atomic_marks(struct flow *f, const struct flow_node *node) {
   }
 }
 
+/* The first steps of an escape would begin the option too, but other options may share them.
+ * The option has the edges from `first` on. */
+static void refuse_marked_escapes(struct flow *f, const struct flow_node *choice,
+                                  const struct ir_fairness *mark, const struct flow_edges *list,
+                                  uint32_t first) {
+  for (uint32_t i = first; mark != NULL && i < list->n; i++) {
+    if (list->at[i].origin->escapes.n <= choice->escapes.n ||
+        !promela_is_new_remark(f->model, mark->span, "unless"))
+      continue;
+    diag_error(f->diag, mark->span,
+               "an option with a mark of fairness cannot begin with an unless");
+    diag_hint(f->diag, "begin the option with a condition that says when it can be taken");
+  }
+}
+
 /* Whether the node is an else, or a block that begins with one. */
 static bool is_else(const struct flow_node *node) {
   while (flow_is_block(node))
@@ -84,10 +99,12 @@ static void add_options(struct flow *f, struct flow_edges *list, const struct fl
     if (own_else == UINT32_MAX && is_else(option))
       own_else = list->n;
     const struct ir_marked *marked = add_mark(f, choice->parts.at[i]->fairness, outer);
+    const uint32_t first = list->n;
     if (flow_is_choice(option))
       add_options(f, list, option, marked);
     else if (option->kind != FLOW_UNLESS)
       push_edge(f, list, option, marked);
+    refuse_marked_escapes(f, choice, choice->parts.at[i]->fairness, list, first);
   }
   if (own_else != UINT32_MAX)
     postpone_else(f, list->at, own_else, list->n);
