@@ -105,6 +105,36 @@ active proctype R() { end: do :: %s c?_ -> done = true :: c?_ od }
         verdicts(t, fair % (send, "unfair") + FINISHES, 1)
 
 
+def check_an_answer_within_the_same_step_enables_nothing(t):
+    text = """bool done; chan ask = [0] of { bit }, answer = [0] of { bit };
+active %s proctype client() { end: do :: %s od }
+active proctype server() { end: do :: atomic { ask?_; done = true; answer!0 } od }""" + FINISHES
+    for mark, options, status in (("fair", "unfair ask!0; answer?_", 1), ("fair", "unfair ask!0 :: answer?_", 1),
+                                  ("", "ask!0; if :: fair answer?_ fi", 1), ("", "fair ask!0; answer?_", 0),
+                                  ("fair", "ask!0; answer?_", 0)):
+        verdicts(t, text % (mark, options), status)
+    shown = t.run("check", t.file("m.pml", text % ("fair", "unfair ask!0; answer?_")), "--engine", "symbolic",
+                  "--force", status=1)
+    assert "chain of rendezvous" in shown.stderr and "fair proctype client" not in shown.stdout, shown
+
+
+def check_an_answer_within_the_same_step_takes_its_condition(t):
+    verdicts(t, """bool done; chan ask = [0] of { bit }, answer = [0] of { bit };
+active proctype client() { do :: fair ask!0 :: strongly fair answer?_ od }
+active proctype server() { do :: atomic { ask?_; answer!0 } od }
+active proctype other() { answer!0; done = true }""" + FINISHES, 1)
+
+
+def check_a_marked_option_cannot_begin_with_an_unless(t):
+    text = "bool done, go; active fair proctype P() { %s }" + FINISHES
+    for body in ("if :: unfair go unless done = true fi", "if :: fair { L: { go } unless { done = true } } fi",
+                 "if :: unfair if :: go :: go unless done = true fi fi"):
+        answer = t.run("check", t.file("m.pml", text % body), status=2)
+        assert "cannot begin with an unless" in answer.stderr, answer.stderr
+    verdicts(t, text % "{ if :: unfair go fi } unless done = true", 0)
+    verdicts(t, text % "if :: unfair skip; go unless done = true fi", 1)
+
+
 def check_a_removed_process_owes_nothing(t):
     verdicts(t, """bool done;
 fair proctype W() { if :: strongly fair done = true :: skip fi }
