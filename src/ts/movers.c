@@ -92,7 +92,7 @@ static void visit_steps(const struct movers *m, movers_visit *visit, void *conte
     if (m->ts->shape->fairness != NULL && has_moved(m, at)) {
       struct ts_mover returning = *mover;
       returning.n_enabled = 0;
-      returning.is_unfair = true; /* it obliges nobody */
+      returning.is_unfair = true; /* it does not oblige the process */
       visit(context, &returning);
     } else {
       movers_of_action(m, action, visit, context);

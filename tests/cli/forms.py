@@ -275,9 +275,11 @@ def check_symmetry_with_a_broadcast_that_opens_a_step(t):
 @large
 def check_raft(t):
     assert states(t, protocol(t, "raft-unordered"), *SMALL_RAFT, "--claim", "none", "--reduce", "dead") == 61653
-    assert states(t, protocol(t, "raft-unordered"), *SMALL_RAFT, "--claim", "none", "--reduce", "dead,symmetry") < 61653 / 5.9
+    assert states(t, protocol(t, "raft-unordered"), *SMALL_RAFT, "--claim", "none", "--reduce",
+                  "dead,symmetry") < 61653 / 5.9
     for size in [], ["-D", "K=2", "-D", "T=1"], ["-D", "T=4", "-D", "L=1", "-D", "ELECTED"]:
-        assert "symmetry    permutations of server[0] to server[2]" in t.run("info", protocol(t, "raft-unordered"), *size).stdout
+        assert "symmetry    permutations of server[0] to server[2]" in t.run("info", protocol(t, "raft-unordered"),
+                                                                             *size).stdout
 
 
 def check_predecessors(t):

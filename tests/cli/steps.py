@@ -10,7 +10,8 @@ import sys
 from harness import large, main
 
 SYMBOLIC = ["--engine", "symbolic"]
-WAYS = [["--plan", "none", "--compiler", "tcc"], ["--plan", "none", "--compiler", "none"], ["--reduce", "auto"], SYMBOLIC]
+WAYS = [["--plan", "none", "--compiler", "tcc"], ["--plan", "none", "--compiler", "none"], ["--reduce", "auto"],
+        SYMBOLIC]
 FALLS = "byte x; active proctype P() { do :: x = 1 :: x = 0 od }\nltl p { %s }\n"
 DATA = """typedef T { byte a; bit b[2] };
 T t[2]; byte m[2][3], i, k[2];
@@ -22,7 +23,8 @@ LOCK = """byte owner = 9, level[4];
 active [4] proctype P() {
   byte work;
   do
-  :: atomic { owner == 9 -> owner = _pid }; work = 1; work = 0; atomic { level[_pid] = (level[_pid] + 1) %% 3; owner = 9 }
+  :: atomic { owner == 9 -> owner = _pid }; work = 1; work = 0;
+     atomic { level[_pid] = (level[_pid] + 1) %% 3; owner = 9 }
   od
 }
 ltl bounded { [] forall (i in P) { level[i] < 3 } }
@@ -68,7 +70,8 @@ def check_standing_still(t):
 def check_atomic_sequences(t):
     text = "byte x; chan c = [0] of { bit };\n%s\nltl p { [] (x >= old(x) && x != old(x) + 1) }"
     decide(t, text % "init { atomic { x = 5; x = 1; x = 2 } }", None)
-    decide(t, text % "init { atomic { x = 2; if :: x++ :: skip fi; if :: x++ :: skip fi; if :: x = x * 2 :: x-- fi } }", 1)
+    decide(t,
+           text % "init { atomic { x = 2; if :: x++ :: skip fi; if :: x++ :: skip fi; if :: x = x * 2 :: x-- fi } }", 1)
     decide(t, text % "active proctype A() { atomic { x = 1; timeout; x = 2 } }", 1)
     decide(t, text % "active proctype A() { x = 2; atomic { timeout -> x = 0 } }", 2)
     decide(t, text % "active proctype A() { atomic { x = 1; x > 1; x = 2 } }", 1)
@@ -84,7 +87,8 @@ def check_endless_choices_are_left_to_the_explicit_engine(t):
 
 def check_parts_of_variables(t):
     for change, formula, steps in [
-            ("m[1][2] = 1", "unchanged(m)", 1), ("m[1][2] = 1", "unchanged(m[0])", None), ("m[1][2] = 1", "unchanged(i, m[1])", 1),
+            ("m[1][2] = 1", "unchanged(m)", 1), ("m[1][2] = 1", "unchanged(m[0])", None),
+            ("m[1][2] = 1", "unchanged(i, m[1])", 1),
             ("t[1].b[1] = 1", "unchanged(t)", 1), ("t[1].b[1] = 1", "unchanged(t[0], t[1].a)", None),
             ("t[1].b[1] = 1", "unchanged(t[1].b)", 1), ("m[1][2] = 1", "same(m)", 1),
             ("own[1][1] = 1", "unchanged(P:own)", 1), ("own[1][1] = 1", "unchanged(P[0]:own[0])", None),
@@ -118,7 +122,8 @@ def check_conjunctions(t):
 
 def check_model_errors(t):
     text = "byte a[2], i; init { i = 1; d_step { i = 0; a[0] = 1 } }\nltl p { [] (%s) }"
-    for formula, steps, values in [("a[i + 2 * (i - old(i))] < 9", 1, "is 3"), ("old(a[2 * i]) < 9", 2, "before the step"),
+    for formula, steps, values in [("a[i + 2 * (i - old(i))] < 9", 1, "is 3"),
+                                   ("old(a[2 * i]) < 9", 2, "before the step"),
                                    ("unchanged(a[2 * i])", 1, "is 2")]:
         for way in WAYS:
             error = t.check(t.file("m.pml", text % formula), "--claim", "p", *way, status=1)["error"]
@@ -148,22 +153,26 @@ let before(v) = old(v);
 init { h = 1; x = 1 }
 ltl p { %s }"""
     for formula, says in [
-            ("old(x) == 0", "must be [] (p)"), ("<> (old(x) == 0)", "must be [] (p)"), ("[] <> unchanged(x)", "must be [] (p)"),
+            ("old(x) == 0", "must be [] (p)"), ("<> (old(x) == 0)", "must be [] (p)"),
+            ("[] <> unchanged(x)", "must be [] (p)"),
             ("[] (unchanged(x) U x)", "must be [] (p)"), ("[] unchanged(x) || [] x", "must be [] (p)"),
-            ("[] unchanged(x) && x", "must be [] (p)"), ("![] unchanged(x)", "must be [] (p)"), ("[] old(<> x)", "must be [] (p)"),
+            ("[] unchanged(x) && x", "must be [] (p)"), ("![] unchanged(x)", "must be [] (p)"),
+            ("[] old(<> x)", "must be [] (p)"),
             ("[] old(old(x))", "cannot enclose"), ("[] unchanged(a[old(x)][0])", "cannot enclose"),
             ("[] before(old(x))", "cannot enclose"), ("[] (h >= old(x))", "'h', which is hidden"),
             ("[] unchanged(c)", "contents of a channel"), ("[] (c == old(c))", "contents of a channel"),
             ("[] unchanged(s)", "contents of a channel"), ("[] (timeout || unchanged(x))", "cannot use timeout"),
             ("[] old(enabled(0))", "cannot use enabled()"), ("[] old(c_expr { 1 })", "embedded C"),
-            ("[] old(a)", "needs an index"), ("[] unchanged(a[0] + 1)", "after a whole array"), ("[] old(x, x)", "expected ')'")]:
+            ("[] old(a)", "needs an index"), ("[] unchanged(a[0] + 1)", "after a whole array"),
+            ("[] old(x, x)", "expected ')'")]:
         t.error("check", t.file("m.pml", text % formula), says=says)
 
 
 def check_refused_places(t):
     for text in ("init { assert(old(x) == 0) }", "init { assert(falls) }", "init { skip } never { x < old(x) }",
                  "init { x == 0 && unchanged(x) }"):
-        t.error("check", t.file("m.pml", "byte x; let falls = x < old(x);\n" + text), says="only be used in a formula [] (p)")
+        t.error("check", t.file("m.pml", "byte x; let falls = x < old(x);\n" + text),
+                says="only be used in a formula [] (p)")
     t.file("m.pml", "byte x; let falls = x < old(x); init { x++ }")
     for words in ["--invariant", "x >= old(x)"], ["--reachable", "falls"]:
         t.error("check", "m.pml", *words, says="give a property of steps to --ltl")
@@ -187,7 +196,8 @@ active proctype Q() { byte w; do :: w++; w = 0 od }
 ltl p { [] (%s) }"""
     decide(t, text % "!(old(P:v) == 1 && P:v == 2)", 3)
     decide(t, text % "unchanged(g) || unchanged(P:v)", None)
-    decide(t, text % "unchanged(g) || unchanged(P:v)", None, ways=[["--reduce", "auto", "--self-check"], ["--reduce", "por", "--check", "por"]])
+    decide(t, text % "unchanged(g) || unchanged(P:v)", None,
+           ways=[["--reduce", "auto", "--self-check"], ["--reduce", "por", "--check", "por"]])
 
 
 def check_symmetry(t):
@@ -200,7 +210,8 @@ def check_symmetry(t):
     for formula in "level[0] == old(level[0])", "level[3] == old(level[3])":
         decide(t, LOCK % formula, 4, ways=[["--reduce", "symmetry"]])
     decide(t, LOCK % "forall (i in P) { level[i] >= old(level[i]) }", 12, ways=[["--reduce", "symmetry"]])
-    for formula, steps in [("unchanged(level[3])", 4), ("old(owner) != 2 || unchanged(owner)", 4), ("owner >= old(owner) - 8", 1)]:
+    for formula, steps in [("unchanged(level[3])", 4), ("old(owner) != 2 || unchanged(owner)", 4),
+                           ("owner >= old(owner) - 8", 1)]:
         decide(t, LOCK % formula, steps, ways=[["--reduce", "symmetry"], ["--reduce", "auto"]])
 
 
@@ -234,13 +245,17 @@ ltl p { [] (%s) }"""
 def check_threads_and_checkpoints(t):
     t.file("m.pml", WIDE % 58)
     t.environment["CAIRN_CPUS"] = "2"
-    for words in ["--threads", "2", "--plan", "none"], ["--threads", "2", "--reduce", "auto"], ["--order", "dfs", "--store", "tree"]:
+    for words in ["--threads", "2", "--plan", "none"], ["--threads", "2", "--reduce", "auto"], ["--order", "dfs",
+                                                                                                "--store", "tree"]:
         assert t.check("m.pml", *words, status=1)["error"]["step"]["changes"][0]["to"] == "58"
-    for words in [["--threads", "2"], ["--order", "dfs"], ["--reduce", "auto", "--threads", "1"], ["--claim", "small", "--claim", "grows"]]:
+    for words in [["--threads", "2"], ["--order", "dfs"], ["--reduce", "auto", "--threads", "1"],
+                  ["--claim", "small", "--claim", "grows"]]:
         done = t.run("check", "m.pml", "--engine", "explicit", *words, status=1)
         assert "grows does not hold after 178 steps" in done.stdout, (words, done.stdout)
-    t.run("check", "m.pml", "--claim", "grows", "--plan", "none", "--checkpoint", "saved,0.000001", "--max-visits", "300", status=3)
-    assert t.check("m.pml", "--claim", "grows", "--plan", "none", "--resume", "saved", status=1)["error"]["length"] == 178
+    t.run("check", "m.pml", "--claim", "grows", "--plan", "none", "--checkpoint", "saved,0.000001", "--max-visits",
+          "300", status=3)
+    assert t.check("m.pml", "--claim", "grows", "--plan", "none", "--resume", "saved",
+                   status=1)["error"]["length"] == 178
 
 
 # ---- reports ----

@@ -140,9 +140,10 @@ static uint64_t goals_of(void *context, uint32_t word, uint64_t i, const uint8_t
   const struct ts *ts = f->worker->search->ts;
   if (word >= f->pair_word)
     return f->met[i * f->words + word];
-  const uint64_t taken = fair_event(f, row, length, edge->event).taken;
-  if (word > 0)
-    return f->met[i * f->words + word] | f->taken[word];
+  (void)fair_event(f, row, length, edge->event);
+  const uint64_t taken = f->taken[word];
+  if (word != 0)
+    return f->met[i * f->words + word] | taken;
   return ts_code(ts)->marks(ts, row, length, edge->event) | taken |
          (f->weak[0] != 0 ? f->weak[0] & fair_disabled(f, i, row, length) : 0);
 }
