@@ -9,7 +9,6 @@ inconclusive one fails. Trails must replay, and unreduced searches must count th
 say, so those are preferred whose verdict changes under a wrong reading of the marks.
 """
 import random
-import re
 import sys
 import tempfile
 
@@ -156,11 +155,11 @@ def shrunk(args, folder, tree, trial, failure):
     while tries > 0 and (other := next(candidates, None)):
         try:
             searches = Marks(args.cairn, folder, other, Graph(other, 4 * MAX_STATES), set())
-        except (TooLarge, LookupError, NameError, TypeError):  # it has lost a label, binder or process that it uses
+        except (TooLarge, LookupError, NameError, TypeError, AttributeError):  # it has lost a part that it uses
             continue
         tries -= 1
         try:
-            if other.formulas and not re.search(r"(:: |fair |\) |\{ |if|do)\s*($|::|\}|fi|od)", searches.model.text):
+            if other.formulas:
                 trial[0](searches, *trial[1:])
         except Failure as again:
             if again.kind == failure.kind:

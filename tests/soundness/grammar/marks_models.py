@@ -115,6 +115,8 @@ class Generator:
         else:
             body = [] if jump and not place.binders and r.random() < 0.3 else [self.statement(first, may_else)]
         body += [self.statement(place) for _ in range(r.choice([0, 0, 0, 1, 1, 2]) if body else 0)]
+        if place.is_atomic and self.capacity == 0 and body[-1][0] == "send":
+            body.append(SKIP)  # or else the `fi` would be a step, as in Spin, which the oracle does not know
         return prefixes, body + jump
 
     def marked(self, prefixes, place):
