@@ -39,8 +39,8 @@ def same(t, text, more=0):
 
 
 def check_protocols(t):
-    """The allocator has 2,304 states without the ghost for its marked options."""
-    for name, words, states in (("twophase", [], 288), ("ewd840", [], 303), ("allocator", ["--vary", "C=4"], 13312),
+    """Without the ghost and the _last of their fairness, the allocator has 2,304 states, and ewd840 has 303."""
+    for name, words, states in (("twophase", [], 288), ("ewd840", [], 893), ("allocator", ["--vary", "C=4"], 13312),
                                 ("paxos", ["-D", "K=4"], 10321)):
         expand(t, str(Path(t.source, "tests", "protocols", f"{name}.pml")), *words)
         assert result(t, "plain.pml")[1] == states, name

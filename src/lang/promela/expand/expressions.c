@@ -393,9 +393,8 @@ static struct term variable_term(struct expand_writer *w, const struct promela_e
     return primary(EXPAND_TEXT(w, "%s:%s", expand_instance(w), access(w, e)));
   switch (e->kind) {
   case PROMELA_OLD:
-    return primary(expand_old(w, e->a));
   case PROMELA_UNCHANGED:
-    return primary(expand_unchanged(w, e));
+    return primary(w->step_word(w, e));
   case PROMELA_VARIABLE:
   case PROMELA_FIELD:
     return primary(access(w, e));

@@ -67,7 +67,7 @@ static const char *new_ghost(struct expand_writer *w, const char *type, const ch
 
 /* An error counts only if the property reads the value. So it is kept in a second ghost, which
  * then is an index out of range. */
-const char *expand_old(struct expand_writer *w, const struct promela_expr *e) {
+static const char *old_value(struct expand_writer *w, const struct promela_expr *e) {
   const char *value = expand_value(w, e);
   const char *test = w->n_nodes < EXPAND_MAX_NODES ? is_defined(w, e) : "";
   const bool is_small = e->variable != NULL && e->type.bits <= 8;
@@ -138,10 +138,12 @@ static const char *unchanged(struct expand_writer *w, struct promela_expr *e,
     e = copy_of(w, *remote);
     e->b = local;
   }
-  return EXPAND_TEXT(w, "(%s) == %s", expand_value(w, e), expand_old(w, e));
+  return EXPAND_TEXT(w, "(%s) == %s", expand_value(w, e), old_value(w, e));
 }
 
-const char *expand_unchanged(struct expand_writer *w, const struct promela_expr *e) {
+static const char *step_word(struct expand_writer *w, const struct promela_expr *e) {
+  if (e->kind == PROMELA_OLD)
+    return old_value(w, e->a);
   const char *text = "";
   for (uint32_t i = 0; i < e->arguments.n; i++) {
     struct promela_expr *operand = e->arguments.at[i];
@@ -180,6 +182,7 @@ void expand_step_property(struct expand_writer *w, const struct promela_formula 
   const char *holds = expand_fresh(w, EXPAND_TEXT(w, "%s_holds", formula->name));
   const char *rests = expand_fresh(w, EXPAND_TEXT(w, "%s_rests", formula->name)), *test = holds;
   w->olds.n = 0;
+  w->step_word = step_word;
   expand_put(w, "\n");
   expand_line(w, "#define %s (%s)", holds, condition_of(w, formula->formula));
   for (uint32_t i = 0; i < w->olds.n; i++)

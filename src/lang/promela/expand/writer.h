@@ -85,6 +85,8 @@ struct expand_writer {
     uint32_t n, capacity;
   } olds;
   uint32_t n_old_ghosts;
+  /* The text of an OLD or UNCHANGED. steps.c sets it, since that file uses expressions.c. */
+  const char *(*step_word)(struct expand_writer *, const struct promela_expr *);
 
   const struct promela_proctype *proctype; /* the one being written */
   bool in_d_step, in_formula;
@@ -202,9 +204,6 @@ void expand_warn_of_fairness(struct expand_writer *);
 void expand_write_premises(struct expand_writer *);
 /* The rest of a claim after its head. Atoms 0 and 1 are `idle` and `round`. */
 void expand_fair_claim(struct expand_writer *, const struct buchi *, const char *const *atom);
-/* The text for old(e), and for an UNCHANGED. Both add to w->olds. */
-const char *expand_old(struct expand_writer *, const struct promela_expr *);
-const char *expand_unchanged(struct expand_writer *, const struct promela_expr *);
 void expand_step_property(struct expand_writer *, const struct promela_formula *);
 
 /* ---- statements.c, processes.c, formulas.c ---- */
