@@ -38,9 +38,8 @@ static bool note_missing_plan(void *context, const struct search_stats *stats) {
   if (d->displaces_plan != OPTIONS && stats->stored >= LARGE_STATES) {
     progress_end(&d->job.reporter.line);
     fprintf(d->plan.o->messages,
-            "note: --%s%s turns off the automatic plan and its reductions; %s\n",
+            "note: --%s turns off the automatic plan and its reductions; %s\n",
             options_entry(d->displaces_plan)->name,
-            d->displaces_plan == OPTION_STATS ? " (-v)" : "",
             d->displaces_plan == OPTION_ALL_TRAILS
                 ? "add --reduce auto, or use --keep-going --plan auto, which writes one trail"
                 : "add --plan auto to turn it on");
@@ -191,7 +190,7 @@ static bool load(struct driver *d) {
 static bool load_again(struct driver *d) {
   struct options *o = buffers_options_get(d->pass_options);
   FILE *messages = o->messages;
-  o->messages = d->discarded.file != NULL ? d->discarded.file : messages;
+  o->messages = d->discarded.out != NULL ? d->discarded.out : messages;
   const bool fine = load(d);
   o->messages = messages;
   return fine;
@@ -573,9 +572,7 @@ void driver_close(struct driver *d) {
   pilot_close(&d->plan.methods.pilot);
   checkpoint_close(&d->checkpoint);
   loaded_close(&d->loaded);
-  if (d->discarded.file != NULL)
-    fclose(d->discarded.file);
-  free(d->discarded.text);
+  capture_free(&d->discarded);
   free(d->plain_sentence);
   buffers_options_close(d->pass_options);
   driver_close(d->resumed);

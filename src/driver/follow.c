@@ -8,6 +8,7 @@
 #include "driver/attempt/swarm.h"
 #include "driver/job/sharing.h"
 
+#include "base/capture.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
 
@@ -16,13 +17,10 @@
 /* The messages of this rank are not shown, so the failure has the first error in the model. */
 static void fail_as_blank(const struct job *job, struct cluster_failure *failure) {
   const struct diag *diag = job->plan->loaded->diag;
-  char *text = NULL;
-  size_t size = 0;
-  FILE *out = diag == NULL ? NULL : open_memstream(&text, &size);
-  if (out != NULL) {
-    diag_print_lines(diag, out);
-    fclose(out);
-  }
+  struct capture lines = {0};
+  if (diag != NULL && capture_open(&lines))
+    diag_print_lines(diag, lines.out);
+  char *text = capture_close(&lines);
   cluster_fail(failure,
                job->blank.verdict == OUTCOME_REJECTED ? EXIT_INVALID : EXIT_INCONCLUSIVE,
                job->blank.reason);

@@ -33,7 +33,7 @@ static struct driver *open_pass(struct driver_request request, struct buffers_pa
       has_next ||
       (earlier != NULL && earlier->plan.o->value[OPTION_READING].number == pass.reading);
   if (earlier != NULL)
-    d->discarded.file = open_memstream(&d->discarded.text, &d->discarded.size);
+    capture_open(&d->discarded);
   return d;
 }
 
@@ -136,13 +136,13 @@ static struct driver *check_aside(const struct options *o, const struct driver *
                                          .mode.is_short_of_cores =
                                              earlier->plan.mode.is_short_of_cores};
   struct driver *d = open_pass(request, (struct buffers_pass){0}, earlier);
-  if (d == NULL || d->discarded.file == NULL) {
+  if (d == NULL || d->discarded.out == NULL) {
     driver_close(d);
     return NULL;
   }
   if (d->job.stop.deadline == 0 || (deadline > 0 && deadline < d->job.stop.deadline))
     d->job.stop.deadline = deadline;
-  buffers_options_get(d->pass_options)->messages = d->discarded.file;
+  buffers_options_get(d->pass_options)->messages = d->discarded.out;
   d->keeps_formula_numbers = (earlier->loaded.how.legacy.unrevised & IR_REVISION_1) != 0;
   return driver_drive(d);
 }

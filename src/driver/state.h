@@ -13,6 +13,8 @@
 
 #include "report/trail/why.h"
 
+#include "base/capture.h"
+
 struct driver {
   struct loaded loaded;
   struct checkpoint checkpoint;
@@ -40,11 +42,7 @@ struct driver {
   struct cluster_identity identity;
   /* Under weak memory: */
   struct buffers_options *pass_options; /* NULL without weak memory */
-  struct {
-    FILE *file; /* NULL in the first pass */
-    char *text;
-    size_t size;
-  } discarded;                   /* the messages that an earlier pass has printed */
+  struct capture discarded; /* the messages of a later pass, which repeat the first pass's */
   struct buffers_pass next_pass; /* the pass that rank 0 has asked for */
   struct driver *resumed;        /* an earlier pass, whose arena holds the options; or NULL */
   char *plain_sentence;          /* the result without weak memory; from malloc() */

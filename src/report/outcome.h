@@ -54,10 +54,8 @@ struct outcome_answer {
   bool is_statistic;      /* a statistic of the state space, not a formula */
 };
 
-/* The name of the safety properties in text for people, and in JSON and JUnit, where scripts
- * depend on it. */
+/* The name of the safety properties in all reports. */
 #define OUTCOME_SAFETY_TITLE "safety"
-#define OUTCOME_SAFETY_ID    "properties of states"
 
 /* The result for one claim or for safety. These are listed only if there were several searches,
  * or one for a claim. */

@@ -159,8 +159,8 @@ def check_an_error_of_states_decides_no_claim(t):
     t.file("m.pml", COUNTS + "active proctype Q() { assert(x < 2) }\n")
     said = t.run("check", "m.pml", status=1).stdout
     assert "ltl small  undecided: its search ended at this error: assertion: x < 2 (m.pml:7) after " in said, said
-    assert "safety     violated:  assertion: x < 2" in said and "properties of states" not in said, said
-    assert [c["what"] for c in t.check("m.pml", status=1)["claims"] if c["name"] is None] == ["properties of states"]
+    assert "safety     violated:  assertion: x < 2" in said, said
+    assert [c["what"] for c in t.check("m.pml", status=1)["claims"] if c["name"] is None] == ["safety"]
     verdicts = {c["name"]: (c["verdict"], c["error"]) for c in t.check("m.pml", status=1)["claims"]}
     assert verdicts[None] == ("violated", "assertion") and verdicts["small"] == ("inconclusive", "assertion"), verdicts
 
@@ -683,7 +683,7 @@ def check_what_no_model_says_is_not_verified(t):
 def check_property_processes(t):
     t.file("m.dve", LTL)
     answer = t.check("m.dve")
-    assert [c["what"] for c in answer["claims"]] == ["properties of states", "property never"]
+    assert [c["what"] for c in answer["claims"]] == ["safety", "property never"]
     t.file("m.dve", LTL.replace("x == 1;", "x < 2;"))
     assert t.check("m.dve", status=1)["error"]["message"] == "property never does not hold"
 

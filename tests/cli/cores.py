@@ -107,7 +107,7 @@ def check_each_activity_can_answer_beside_the_leader(t):
 def check_reports_give_the_time_of_each_activity(t):
     on_cores(t, 2)
     t.file("m.pml", GRID)
-    report = t.run("check", "m.pml", "-v", "--plan", "auto").stdout
+    report = t.run("check", "m.pml", "-v").stdout
     assert re.search(r"^cpu +\S+ m?s on 2 cores: .*probe \d.*main \d", report, re.M), report
     assert t.check("m.pml")["cpu"]["critical_path"] is None
     on_cores(t, 2, CAIRN_SYMBOLIC="first", CAIRN_PATH="1")

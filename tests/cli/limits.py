@@ -171,7 +171,7 @@ def check_memory_limit(t):
         done = t.run("check", "--memory", size, "m.dve", status=None)
         small = "is too small: the program itself needs" in done.stderr
         assert done.returncode == 3 and "verified" not in done.stdout, done
-        assert not small or (done.stderr.startswith("warning: ") and "raised to" in done.stderr), done
+        assert not small or (done.stderr.startswith("error: ") and "give at least" in done.stderr), done
         assert small or size not in ("1M", "2M"), done
         for command in ["sim", "info", "graph"]:
             assert t.run(command, "--memory", size, "m.dve", status=None).returncode in (0, 3)
@@ -256,8 +256,9 @@ def check_the_budget_counts_the_program_itself(t):
     """The aim is the budget, from the least on that is accepted: what comes on top is a twentieth."""
     t.file("m.dve", MIXED)
     t.file("e.dve", ENDLESS)
-    assert "raised to" in t.run("info", "--memory", t.room(0.7), "m.dve").stderr
-    assert "raised to" not in t.run("info", "--memory", t.room(1.3), "m.dve").stderr
+    advised = t.run("info", "--memory", t.room(0.7), "m.dve", status=3).stderr.split("give at least ")[1].strip()
+    for size in advised, t.room(1.3):
+        assert "too small" not in t.run("info", "--memory", size, "m.dve").stderr
     for room in [1.3, 2, 5]:
         for words in [["m.dve", "--order", "bfs"], ["m.dve", "--order", "dfs"], ["m.dve", "--store", "tree"],
                       ["m.dve", "--store", "automaton"], ["e.dve"], ["m.dve", "--forget", "cache", "--max-visits", "0"]]:

@@ -59,8 +59,7 @@ def check_methods_counts_and_bounds_switch_it_off(t):
                   ["--max-visits", "999"], ["--self-check"], ["--no-parents"]):
         assert t.check("m.pml", *words)["plan"] is None, words
         assert t.check("m.pml", *words, "--plan", "auto", "--plan-after", "5")["plan"] is not None, words
-    assert "\nplan " not in t.run("check", "m.pml", "--stats").stdout
-    for words in ["--time", "600"], ["--memory", "1G"], ["--fairness", "weak"], ["--claim", "p"], ["--no-deadlock"]:
+    for words in ["--time", "600"], ["--memory", "1G"], ["--fairness", "weak"], ["--claim", "p"], ["--no-deadlock"], ["--stats"]:
         assert t.check("m.pml", *words)["plan"] is not None, words
 
 

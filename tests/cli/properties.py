@@ -117,11 +117,11 @@ def junit(t, name="r.xml"):
 def check_junit_has_a_test_for_each_property(t):
     t.file("m.pml", SMALL)
     t.run("check", "m.pml", "--junit", "r.xml", status=1)
-    assert [test[1:] for test in junit(t)] == [("properties of states", "system-out"), ("ltl small", "system-out"),
+    assert [test[1:] for test in junit(t)] == [("safety", "system-out"), ("ltl small", "system-out"),
                                                ("ltl low", "failure"), ("ltl stays", "failure"),
                                                ("ltl safety", "failure")]
     t.run("check", "m.pml", "--junit", "r.xml", "--claim", "none", "--max-states", "2", status=3)
-    assert junit(t) == [("m.pml", "properties of states", "error")]
+    assert junit(t) == [("m.pml", "safety", "error")]
 
 
 def check_junit_keeps_text_as_text(t):

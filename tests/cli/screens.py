@@ -103,11 +103,12 @@ def check_a_long_lasso_gets_a_hint(t):
         assert ("hint: --order bfs" in t.run("check", "m.pml", *more, status=1).stdout) == has_hint, more
 
 
-def check_details_leave_the_search_alone(t):
+def check_details_and_statistics_leave_the_search_alone(t):
     copy_models(t)
-    usual, detailed = (t.check("commit.pml", "-D", "N=8", "--claim", "none", *more) for more in ([], ["--details"]))
-    assert usual["plan"]["reductions"] and (usual["plan"], usual["states"]) == (detailed["plan"], detailed["states"])
-    assert "\nplan " not in t.run("check", "commit.pml", "-D", "N=3", "--stats").stdout
+    usual, *others = (t.check("commit.pml", "-D", "N=8", "--claim", "none", *more)
+                      for more in ([], ["--details"], ["--stats"]))
+    for other in others:
+        assert usual["plan"]["reductions"] and (usual["plan"], usual["states"]) == (other["plan"], other["states"])
 
 
 LEADERS = """byte n, m; bit spin; bool done, never_set;

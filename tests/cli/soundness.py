@@ -108,7 +108,7 @@ def check_a_claim_alone_says_what_it_left_open(t):
     answer = t.check("m.pml", "--claim", "p")
     assert len(answer["claims"]) == 1 and answer["not_covered"] == ["assertions", "model errors", "deadlocks"]
     assert answer["deadlocks"] is answer["unreached"] is answer["never_possible"] is None
-    text = t.run("check", "m.pml", "--claim", "p", "--stats").stdout
+    text = t.run("check", "m.pml", "--claim", "p", "--stats", "--plan", "none").stdout
     assert "checked     ltl p\nnot checked 1 assertion and model errors" in text, text
     assert text.count("deadlocks") == 1 and ", deadlocks (--property safety)\n" in text, text
     assert t.check("m.pml", "--claim", "p", "--property", "safety", status=1)["not_covered"] == []

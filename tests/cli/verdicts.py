@@ -269,7 +269,7 @@ def check_unreached(t):
     assert short.splitlines() == [
         "  m.pml:4  x = 1  (called at line 11)", "  m.pml:12  y = 3", "  m.pml:13  y = 4", "  m.pml:14  run R()",
         "  m.pml:19  x = 9", "unreached in R", "  m.pml:9  x = 4", "6 more statements are unreached; --details lists all"], short
-    shown = t.run("check", "m.pml", "-v").stdout
+    shown = t.run("check", "m.pml", "-v", "--plan", "none").stdout
     assert "unreached in R\n  m.pml:9  x = 4\n  m.pml:9  the process ends\n" in shown
     assert "  m.pml:4  x = 1  (called at line 11)\n" in shown and "never possible in P\n" in shown
 

@@ -71,7 +71,7 @@ def check_answers(t):
                           (["peterson.dve", "--ltl", "[] (P.wants -> <> P.critical)"], 0)]:
         compare(t, "check", *words, status=status, same=False)
         compare(t, "check", *words, "--details", status=status)
-    compare(t, "check", "-v", "lossy.pml")
+    compare(t, "check", "-v", "--plan", "none", "lossy.pml")
     compare(t, "check", "peterson.dve", "mutex-wrong.dve", "lossy.pml", status=1)
 
 

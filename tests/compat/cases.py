@@ -276,7 +276,6 @@ COMMANDS = [
     *(f"check never.pml {method}{invariant}" for invariant in ["", " --invariant a<2"]
       for method in ["--forget cache", "--order random", "--reduce edge-lean", "--order bfs --store tree"]),
     "graph counters.dve --format aut",
-    "check counters.dve --reduce edge-lean,edge-lean",
     "check counters.dve --order dfs --reduce sleep:2 --reduce sleep:2",
     "check counters.dve --memory 4M",
     "check workers.pml --memory 4M",

@@ -178,7 +178,7 @@ static const struct claim *claim_of(const struct loaded *l, const struct plan_ta
 }
 
 static const char *description_of(const struct claim *claim) {
-  return claim == NULL ? OUTCOME_SAFETY_ID : claim->description;
+  return claim == NULL ? OUTCOME_SAFETY_TITLE : claim->description;
 }
 
 struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_task *task,

@@ -10,6 +10,7 @@
 #include "driver/observe/visitor.h"
 
 #include "base/bits.h"
+#include "base/capture.h"
 #include "base/clock.h"
 #include "base/sink.h"
 #include "search/rules_traits.h"
@@ -115,20 +116,19 @@ static bool serialize_run(struct search_result *r, const struct ts_shape *shape,
 /* NULL if memory ran out. */
 static char *write_run(const struct swarm_wave *wave, struct search_result *r,
                        struct swarm_extra samples, struct swarm_extra block, size_t *size) {
-  char *bytes = NULL;
+  struct capture bytes = {0};
   struct sink *sink = sink_open(wave->budget);
-  FILE *stream = sink == NULL ? NULL : open_memstream(&bytes, size);
-  bool fine = stream != NULL;
+  bool fine = sink != NULL && capture_open(&bytes);
   if (fine) {
-    sink_write_stream(sink, stream, stream_name);
+    sink_write_stream(sink, bytes.out, stream_name);
     fine = serialize_run(r, wave->ts->shape, samples, block, sink);
-    fine &= fclose(stream) == 0;
   }
   sink_close(sink);
-  if (fine)
-    return bytes;
-  free(bytes);
-  return NULL;
+  if (!fine)
+    capture_free(&bytes);
+  char *text = capture_close(&bytes);
+  *size = bytes.size;
+  return text;
 }
 
 static bool read_run(const struct swarm_wave *wave, const struct ranks_message *message,

@@ -203,23 +203,21 @@ static bool check_memory(struct loaded *l, uint64_t wanted) {
 }
 
 /* The memory, besides the program's own, needed to compile and search a small Promela model. */
-#define LOADED_MIN_BYTES    ((uint64_t)1 << 20)
-/* The memory, besides the program's own, in a budget that had to be raised. */
-#define LOADED_RAISED_BYTES ((uint64_t)2 << 20)
+#define LOADED_MIN_BYTES ((uint64_t)1 << 20)
 
-/* Raises a budget that is too small for any model. NULL if memory ran out. */
-static struct budget *open_budget(const struct options *o) {
-  struct budget *budget = budget_open(o->value[OPTION_MEMORY].number);
-  if (budget == NULL || !o->value[OPTION_MEMORY].given ||
-      budget_used_all(budget) + LOADED_MIN_BYTES <= budget_limit(budget))
-    return budget;
-  const uint64_t own = budget_used_all(budget), limit = budget_limit(budget);
-  const unsigned long long mib = ((own + LOADED_RAISED_BYTES) >> 20) + 1;
-  budget_close(budget);
-  fprintf(o->messages,
-          "warning: --memory %s is too small: the program itself needs %s; raised to %lluM\n",
-          number_bytes(limit).at, number_bytes(own).at, mib);
-  return budget_open(mib << 20);
+/* Fails if --memory is too small for any model. */
+static bool open_budget(struct loaded *l) {
+  const struct option_value *memory = &l->o->value[OPTION_MEMORY];
+  l->budget = budget_open(memory->number);
+  if (l->budget == NULL)
+    return loaded_exhausted(l);
+  const uint64_t own = budget_used_all(l->budget), limit = budget_limit(l->budget);
+  return !memory->given || own + LOADED_MIN_BYTES <= limit ||
+         loaded_fail(
+             l, EXIT_INCONCLUSIVE,
+             "--memory %s is too small: the program itself needs %s; give at least %lluM",
+             number_bytes(limit).at, number_bytes(own).at,
+             (unsigned long long)((own + LOADED_MIN_BYTES) >> 20) + 2);
 }
 
 /* All *n values that were given for an option. */
@@ -294,9 +292,9 @@ bool loaded_is_manual(const struct options *o) {
   static const enum option manual[] = {
       OPTION_ORDER,      OPTION_STORE,        OPTION_REDUCE,     OPTION_FORGET,
       OPTION_CYCLES,     OPTION_ACTION_ORDER, OPTION_PROGRESS,   OPTION_NO_PARENTS,
-      OPTION_MOVE_AFTER, OPTION_RUNS,         OPTION_KEEP_GOING, OPTION_STATS,
-      OPTION_MAX_STATES, OPTION_MAX_DEPTH,    OPTION_MAX_VISITS, OPTION_CHECK,
-      OPTION_SELF_CHECK, OPTION_MAX_ERRORS,   OPTION_ALL_TRAILS};
+      OPTION_MOVE_AFTER, OPTION_RUNS,         OPTION_KEEP_GOING, OPTION_MAX_STATES,
+      OPTION_MAX_DEPTH,  OPTION_MAX_VISITS,   OPTION_CHECK,      OPTION_SELF_CHECK,
+      OPTION_MAX_ERRORS, OPTION_ALL_TRAILS};
   return o->value[OPTION_PLAN].given ? o->value[OPTION_PLAN].number != OPTIONS_PLAN_AUTO
                                      : options_any_given(o, manual, COUNT_OF(manual));
 }
@@ -390,9 +388,8 @@ bool loaded_start(struct loaded *l, const struct options *o) {
     return false;
   if (o->value[OPTION_MEMORY].given && !check_memory(l, o->value[OPTION_MEMORY].number))
     return false;
-  l->budget = open_budget(o);
-  if (l->budget == NULL)
-    return loaded_exhausted(l);
+  if (!open_budget(l))
+    return false;
   /* The one allocation without a guard: there is no arena to guard yet. */
   l->arena = arena_open(l->budget, BUDGET_MODEL);
   if (l->arena == NULL)

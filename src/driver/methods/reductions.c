@@ -106,7 +106,9 @@ static const char *read_kind(struct loaded *l, const char *word, const char *end
     return arena_printf(l->arena, "unknown reduction '%.*s'; choose from %s; see --reduce help",
                         shown, word, names);
   const struct reduction_kind *other = add_kind(kind, &search->reduce);
-  if (other != NULL && search->reduce.automatic && other == kind)
+  if (other == kind && !search->reduce.automatic)
+    return arena_printf(l->arena, "--reduce names %s twice: leave out one of them", kind->name);
+  if (other == kind)
     return arena_printf(
         l->arena, "--reduce auto already includes %s where it is sound: leave out one of them",
         kind->name);
@@ -164,15 +166,6 @@ static bool has_with_others(const char *list, const char *word) {
   return false;
 }
 
-/* Whether a word of the list, which ends at `end`, occurs earlier in the list. */
-static bool is_repeated(const char *list, const char *word, const char *end) {
-  const size_t length = (size_t)(end - word);
-  for (const char *at = list; at < word; at += strcspn(at, ",") + 1)
-    if (strcspn(at, ",") == length && memcmp(at, word, length) == 0)
-      return true;
-  return false;
-}
-
 /* True if the search or a self-check relies on which actions commute. The priority that `calls`
  * gives to removals does not show in those facts. */
 static bool uses_independence(const struct options *o, const struct search_options *search) {
@@ -194,7 +187,7 @@ const char *reductions_read(const struct options *o, struct loaded *l,
     *text = NAME_AUTO;
   for (const char *at = *text; at != NULL;) {
     const char *end = at + strcspn(at, ",");
-    const char *why = is_repeated(*text, at, end) ? NULL : read_word(l, at, end, search);
+    const char *why = read_word(l, at, end, search);
     if (why != NULL)
       return why;
     at = *end == ',' ? end + 1 : NULL;

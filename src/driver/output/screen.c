@@ -6,6 +6,7 @@
  */
 #include "driver/output/screen.h"
 
+#include "base/capture.h"
 #include "base/terminal.h"
 #include "report/result/expected.h"
 #include "report/result/vacuous.h"
@@ -71,16 +72,10 @@ static void print_foot(const struct screen *s, FILE *out) {
 
 /* The text of a part, which the caller frees; NULL if memory has run out. */
 static char *text_of(const struct screen *s, void (*print)(const struct screen *, FILE *)) {
-  char *text = NULL;
-  size_t size = 0;
-  FILE *out = open_memstream(&text, &size);
-  if (out == NULL)
-    return NULL;
-  print(s, out);
-  if (fclose(out) == 0)
-    return text;
-  free(text);
-  return NULL;
+  struct capture part;
+  if (capture_open(&part))
+    print(s, part.out);
+  return capture_close(&part);
 }
 
 static uint32_t height_of(const struct screen *s,

@@ -5,6 +5,7 @@
 #include "driver/load/loader.h"
 
 #include "base/bits.h"
+#include "base/capture.h"
 #include "base/source.h"
 
 #include <dirent.h>
@@ -156,18 +157,16 @@ static enum reading parse_and_find(struct loaded *l, const char *path) {
 static enum reading model_reads(const struct options *check, const char *path) {
   struct options muted = *check;
   struct loaded l;
-  char *messages = NULL;
-  size_t size = 0;
+  struct capture messages;
   if (!may_include(check->operand[0]))
     return READS_NOT;
-  muted.messages = open_memstream(&messages, &size);
-  if (muted.messages == NULL)
+  if (!capture_open(&messages))
     return READS_PERHAPS;
+  muted.messages = messages.out;
   const enum reading reads =
       loaded_start(&l, &muted) ? parse_and_find(&l, path) : READS_PERHAPS;
   loaded_close(&l);
-  fclose(muted.messages);
-  free(messages);
+  capture_free(&messages);
   return reads;
 }
 

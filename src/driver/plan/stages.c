@@ -42,8 +42,7 @@ bool stages_apply(const struct options *o, const struct loaded *l) {
 }
 
 enum option stages_displaced_by(const struct options *o, const struct loaded *l) {
-  static const enum option counts[] = {OPTION_STATS, OPTION_KEEP_GOING, OPTION_MAX_ERRORS,
-                                       OPTION_ALL_TRAILS};
+  static const enum option counts[] = {OPTION_KEEP_GOING, OPTION_MAX_ERRORS, OPTION_ALL_TRAILS};
   struct options without = *o;
   enum option found = OPTIONS;
   for (size_t i = 0; i < COUNT_OF(counts); i++) {
@@ -54,9 +53,9 @@ enum option stages_displaced_by(const struct options *o, const struct loaded *l)
 }
 
 bool stages_may_use_sets(const struct plan *p) {
-  static const enum option prevents[] = {OPTION_STORE,      OPTION_FORGET,    OPTION_MOVE_AFTER,
-                                         OPTION_MAX_STATES, OPTION_MAX_DEPTH, OPTION_MAX_VISITS,
-                                         OPTION_STATS};
+  static const enum option prevents[] = {OPTION_STORE,      OPTION_FORGET,
+                                         OPTION_MOVE_AFTER, OPTION_MAX_STATES,
+                                         OPTION_MAX_DEPTH,  OPTION_MAX_VISITS};
   const struct ts_stepper *stepper = p->loaded->ts->stepper;
   return p->o->value[OPTION_ENGINE].number == OPTIONS_ENGINE_AUTO && plan_chooses_methods(p) &&
          !options_any_given(p->o, prevents, COUNT_OF(prevents)) &&

@@ -142,7 +142,7 @@ static struct test result_of(const struct outcome *run, uint32_t i, const char *
                          0,     TS_NONE,
                          NULL};
   }
-  return (struct test){run->result == NULL ? "model" : OUTCOME_SAFETY_ID,
+  return (struct test){run->result == NULL ? "model" : OUTCOME_SAFETY_TITLE,
                        sentence,
                        run->trail_file,
                        run->verdict,

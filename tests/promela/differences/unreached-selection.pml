@@ -1,7 +1,7 @@
 // rule: An unreached statement is listed with its own line.
 // cairn: verified 1 0
 // spin: 1 1 0
-// shown with: -v
+// shown with: -v --plan none
 // prints: pml:[0-9]+ +x = 4
 // script: spin -a m.pml && cc -w -o pan pan.c && ./pan
 // script prints: m.pml:5, state .*x = 4
