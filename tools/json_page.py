@@ -31,7 +31,8 @@ example prints the verdict, the error and the statements of the counterexample:
 - The file appears whole or not at all. `cairn check` writes it for every verdict, even if the model or the command
   line is invalid.
 - A key that does not apply is null or an empty array. It is absent only where its description says "Present only".
-- New keys may appear in any release, but none is removed or renamed.
+- New keys may appear in any release. If one is removed or changes its meaning, `format` is raised, and the
+  [changelog](../../CHANGELOG.md) has the upgrade step. The wording of messages may change in any release.
 - Counts are exact integers, sizes are in bytes, and times are in seconds. Text is UTF-8, and invalid bytes become
   U+FFFD.
 

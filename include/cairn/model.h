@@ -25,7 +25,7 @@
 extern "C" {
 #endif
 
-/* Raised whenever a structure changes. Models compiled for an earlier number still load. */
+/* Raised whenever a structure changes. A model must then be compiled again. */
 #define CAIRN_MODEL_ABI 2u
 
 /* With `.abi = CAIRN_MODEL_ABI | CAIRN_THREAD_SAFE` a model promises that several threads may
@@ -166,8 +166,6 @@ struct cairn_model {
                       size_t size);
   void (*print_value)(const void *state, uint32_t variable, uint32_t element, char *text,
                       size_t size);
-
-  /* ---- since number 2 ---- */
 
   /* Writes a whole state as lines of text, such as a board or a queue. It is shown with the
    * variables at the start and end of a run, and after each step that changes it. Undeclared

@@ -137,6 +137,8 @@ enum results_status results_append(const char *path, bool fresh, FILE **file) {
   return error == EWOULDBLOCK ? RESULTS_IN_USE : RESULTS_FAILED;
 }
 
+enum { RESULTS_FORMAT = 1 }; /* of a line; its statistics have the format of a check's JSON */
+
 /* Writes everything but the statistics, which are already JSON text. */
 static void write_head(FILE *out, const struct results_line *l) {
   struct json json;
@@ -148,7 +150,7 @@ static void write_head(FILE *out, const struct results_line *l) {
   snprintf(fingerprint, sizeof fingerprint, "%016" PRIx64, l->fingerprint);
   json_begin(&json, out);
   json_open_object(&json, NULL, true);
-  json_put_unsigned(&json, "format", JSON_FORMAT);
+  json_put_unsigned(&json, "format", RESULTS_FORMAT);
   json_put_string(&json, "key", l->key);
   json_put_unsigned(&json, "repeat", l->repeat);
   json_put_string(&json, "fingerprint", fingerprint);

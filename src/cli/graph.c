@@ -25,9 +25,8 @@
 #include <errno.h>
 #include <string.h>
 
-/* Without --max-states, larger pictures get a warning, or are refused, respectively. */
+/* Without --max-states, larger pictures are refused. */
 #define GRAPH_READABLE       100u
-#define GRAPH_DOT_STATES     1000u
 /* The default of --depth with --around. */
 #define GRAPH_DEFAULT_RADIUS 2u
 
@@ -106,20 +105,6 @@ static bool too_many(struct explore *e) {
                      "%s--around STATE those near a state, by its number; --max-states allows "
                      "more, and --format aut writes all of them for other tools",
                      most.at, part);
-}
-
-static void warn_if_large(const struct explore *e) {
-  if (!is_picture(e) || e->o->value[OPTION_MAX_STATES].given ||
-      e->graph.n_states <= GRAPH_READABLE)
-    return;
-  fprintf(e->o->messages, "warning: a picture of %s states is hard to read: ",
-          number_grouped(e->graph.n_states).at);
-  if (e->is_around)
-    fputs("try a smaller --depth\n", e->o->messages);
-  else
-    fprintf(e->o->messages,
-            "--depth %llu shows the first %llu, --around STATE those near a state\n",
-            (unsigned long long)e->readable_depth, (unsigned long long)e->n_readable);
 }
 
 /* Stores initial state `which`, using the batch as scratch space, and sets *id to its
@@ -356,7 +341,6 @@ static bool write_file(struct explore *e) {
     return loaded_fail(&e->loaded, EXIT_INVALID, "%s", why);
   if (!outfile_open(&out, target.path))
     return loaded_fail(&e->loaded, EXIT_INVALID, "%s: %s", path, strerror(errno));
-  warn_if_large(e);
   e->graph.out = out.file;
   if (!write_graph(e, format[e->o->value[OPTION_FORMAT].number])) {
     outfile_abandon(&out);
@@ -413,7 +397,7 @@ int command_graph(const struct options *o) {
   struct explore e = {.o = o};
   e.limit = o->value[OPTION_MAX_STATES].number;
   if (!o->value[OPTION_MAX_STATES].given)
-    e.limit = o->value[OPTION_FORMAT].number == OPTIONS_DOT ? GRAPH_DOT_STATES : UINT64_MAX;
+    e.limit = o->value[OPTION_FORMAT].number == OPTIONS_DOT ? GRAPH_READABLE : UINT64_MAX;
   e.has_depth = o->value[OPTION_DEPTH].given;
   e.is_around = o->value[OPTION_AROUND].given;
   e.depth = e.has_depth ? o->value[OPTION_DEPTH].number : GRAPH_DEFAULT_RADIUS;

@@ -84,7 +84,6 @@ static void gather(const struct explain_call *t, struct arena *arena, struct ts_
       continue;
     *need++ = (struct ts_blocked){
         .statement = entry->statement,
-        .reason = entry->needs,
         .sentence =
             *entry->needs == '\0' ? "" : arena_printf(arena, "it needs %s", entry->needs),
         .position = position};

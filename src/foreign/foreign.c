@@ -67,7 +67,6 @@ static const struct cairn_model *open_program(struct foreign *f, struct arena *a
                                           .is_object = request->is_object,
                                           .symbol = "cairn_model",
                                           .abi = CAIRN_MODEL_ABI,
-                                          .oldest = FOREIGN_OLDEST_ABI,
                                           .flags = CAIRN_THREAD_SAFE,
                                           .define = request->define,
                                           .n_defines = request->n_defines,
@@ -85,34 +84,18 @@ static const struct cairn_model *open_program(struct foreign *f, struct arena *a
   return model;
 }
 
-/* The version of cairn/model.h that the model was built with. The same word holds a flag. */
-static uint32_t abi_of(const struct cairn_model *model) {
-  return model->abi & ~CAIRN_THREAD_SAFE;
-}
-
 /* Accepts the callbacks of a client of libcairn. NULL if their version is unsupported. */
 static const struct cairn_model *take_functions(struct diag *diag,
                                                 const struct foreign_request *request) {
   const struct cairn_model *model = request->functions;
-  if (abi_of(model) <= CAIRN_MODEL_ABI && abi_of(model) >= FOREIGN_OLDEST_ABI)
+  const uint32_t abi = model->abi & ~CAIRN_THREAD_SAFE;
+  if (abi == CAIRN_MODEL_ABI)
     return model;
   diag_error(diag, (struct span){0},
-             "%s: the functions are of another version of cairn/model.h (%u, here %u)",
-             request->source->name, abi_of(model), CAIRN_MODEL_ABI);
+             "%s: the functions are of another version of cairn/model.h (%u, here %u): compile "
+             "them again",
+             request->source->name, abi, CAIRN_MODEL_ABI);
   return NULL;
-}
-
-/* Copies a model into the current struct. Members that its version lacks are zero. */
-static const struct cairn_model *upgrade_model(struct arena *arena,
-                                               const struct cairn_model *model) {
-  static const size_t bytes[] = {
-      [1] = offsetof(struct cairn_model, print_state), [2] = sizeof *model};
-  _Static_assert(COUNT_OF(bytes) == CAIRN_MODEL_ABI + 1,
-                 "a new version needs a row, and the previous one the size that it had");
-  assert(bytes[abi_of(model)] > 0);
-  struct cairn_model *all = ARENA_NEW(arena, struct cairn_model);
-  memcpy(all, model, bytes[abi_of(model)]);
-  return all;
 }
 
 struct foreign *foreign_open(struct arena *arena, struct diag *diag,
@@ -123,7 +106,6 @@ struct foreign *foreign_open(struct arena *arena, struct diag *diag,
       f->is_trusted ? take_functions(diag, request) : open_program(f, arena, diag, request);
   if (f->model == NULL)
     return NULL;
-  f->model = upgrade_model(arena, f->model);
   f->printing_hung = ARENA_NEW(arena, bool);
   const int64_t blocks = object_heap_blocks();
   if (!foreign_shape(f, arena, diag, request) || !check_initial(f, arena, diag, request))

@@ -45,9 +45,6 @@ enum foreign_fault {
   FOREIGN_FAULTS
 };
 
-/* The oldest version of cairn/model.h that is still accepted. */
-#define FOREIGN_OLDEST_ABI 1u
-
 struct foreign_request {
   const struct source *source; /* the text, or the bytes of a shared object */
   bool is_object;

@@ -92,7 +92,6 @@ static bool compile_text(struct program *program, struct arena *arena,
     const struct unit unit = {.text = text.at,
                               .symbol = request->symbol,
                               .abi = request->abi,
-                              .oldest = request->oldest,
                               .flags = request->flags,
                               .is_user_code = true,
                               .folder = {has_folder ? folder.at : model_folder, model_folder}};
@@ -109,7 +108,6 @@ static bool load(struct program *program, const struct program_request *request,
                  struct reason *why) {
   const struct unit unit = {.symbol = request->symbol,
                             .abi = request->abi,
-                            .oldest = request->oldest,
                             .flags = request->flags,
                             .is_user_code = true};
   struct text object;

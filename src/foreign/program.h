@@ -13,9 +13,9 @@ struct program_request {
   const char *text;               /* C, or the bytes of a shared object */
   size_t length;
   bool is_object;
-  const char *symbol;   /* names the exported structure, whose first word is its version */
-  uint32_t abi, oldest; /* the current version, and the oldest accepted one (0: no older one) */
-  uint32_t flags;       /* bits of that word that are not part of the version */
+  const char *symbol;        /* names the exported structure, whose first word is its version */
+  uint32_t abi;              /* the version that it must have */
+  uint32_t flags;            /* bits of that word that are not part of the version */
   const char *const *define; /* "NAME" or "NAME=VALUE" */
   uint32_t n_defines;
   enum native_compiler compiler; /* NATIVE_AUTO: cc, or libtcc if there is no cc */

@@ -131,8 +131,7 @@ const char *cairn_step_text(struct cairn *c, uint32_t step) {
     return NULL;
   library_enter(c);
   const struct steps_label_options how = {.inside = s->has_inside ? &s->inside : NULL,
-                                          .length = s->length[step - 1],
-                                          .is_stable = true};
+                                          .length = s->length[step - 1]};
   steps_label(s->ts, &how, state_of(s, step - 1), s->event[step], s->text, sizeof s->text);
   library_leave(c);
   return s->text;
@@ -166,11 +165,12 @@ int cairn_values(struct cairn *c, uint32_t step,
   struct library_steps *s = steps_of(c);
   if (!has_step(c, s, step, 0))
     return -1;
+  const struct ts_shape *shape = s->ts->shape;
   const uint8_t *state = state_of(s, step);
-  for (uint32_t i = 0; i < s->ts->shape->n_slots; i++) {
+  for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots; value_advance(shape, &at)) {
     library_enter(c);
     struct value value;
-    const bool is_shown = value_read(s->ts->shape, i, state, &value) && !value.is_own_channel;
+    const bool is_shown = value_read_at(shape, at, state, &value) && !value.is_own_channel;
     if (is_shown) {
       s->name = value_name(&value);
       s->value = value_text(&value);
@@ -186,13 +186,14 @@ const char *cairn_value(struct cairn *c, uint32_t step, const char *name) {
   struct library_steps *s = steps_of(c);
   if (!has_step(c, s, step, 0))
     return NULL;
+  const struct ts_shape *shape = s->ts->shape;
   const uint8_t *state = state_of(s, step);
   const char *found = NULL;
   struct value value;
   library_enter(c);
-  for (uint32_t i = 0; i < s->ts->shape->n_slots && found == NULL; i++)
-    if (value_read(s->ts->shape, i, state, &value) &&
-        strcmp(value_name(&value).at, name) == 0) {
+  for (struct value_cursor at = {0, 0}; at.slot < shape->n_slots && found == NULL;
+       value_advance(shape, &at))
+    if (value_read_at(shape, at, state, &value) && strcmp(value_name(&value).at, name) == 0) {
       s->value = value_text(&value);
       found = s->value.at;
     }

@@ -57,10 +57,10 @@ static const char *limit_text(const struct net *net, uint32_t t, const struct ne
              : arena_printf(arena, "fewer than %u tokens in %s", arc->weight, place->name);
 }
 
-/* The places that disable a transition, as `reason` and `sentence` of struct ts_blocked. */
+/* The places that disable a transition, as `sentence` of struct ts_blocked. */
 struct blocking {
   struct arena *arena;
-  const char *reason, *sentence;
+  const char *sentence;
   uint32_t n;
 };
 
@@ -68,7 +68,6 @@ static void add_place(struct blocking *b, const char *needs, const char *place, 
   const char *separator = b->n > 0 ? "; " : "";
   if (b->n++ >= EXPLAIN_PLACES)
     return;
-  b->reason = arena_printf(b->arena, "%s%s%s, has %u", b->reason, separator, needs, has);
   b->sentence = has == 0
                     ? arena_printf(b->arena, "%s%s%s is empty", b->sentence, separator, place)
                     : arena_printf(b->arena, "%s%sit needs %s, which has %u", b->sentence,
@@ -78,7 +77,7 @@ static void add_place(struct blocking *b, const char *needs, const char *place, 
 static struct blocking blocking_places(const struct net_explainer *m, uint32_t t,
                                        const uint8_t *state, struct arena *arena) {
   const struct net_arcs *in = &m->net->in, *below = &m->net->inhibitor;
-  struct blocking b = {arena, "", "", 0};
+  struct blocking b = {arena, "", 0};
   for (uint32_t i = in->start[t]; i < in->start[t + 1]; i++) {
     const struct net_arc *a = &in->at[i];
     const uint32_t has = net_tokens(m->layout, a->place, state);
@@ -95,10 +94,8 @@ static struct blocking blocking_places(const struct net_explainer *m, uint32_t t
     if (has >= a->weight)
       add_place(&b, limit_text(m->net, t, a, arena), m->net->place[a->place].name, has);
   }
-  if (b.n > EXPLAIN_PLACES) {
-    b.reason = arena_printf(arena, "%s; and %u more", b.reason, b.n - EXPLAIN_PLACES);
+  if (b.n > EXPLAIN_PLACES)
     b.sentence = arena_printf(arena, "%s; and %u more", b.sentence, b.n - EXPLAIN_PLACES);
-  }
   return b;
 }
 
@@ -120,7 +117,6 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
     const struct net_transition *t = &net->transition[blocked[i].transition];
     const struct blocking b = blocking_places(m, blocked[i].transition, state, arena);
     need[i] = (struct ts_blocked){.statement = t->name,
-                                  .reason = b.reason,
                                   .sentence = b.sentence,
                                   .position = net->transition_group[t->group].position};
   }

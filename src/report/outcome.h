@@ -319,9 +319,12 @@ static inline char *outcome_text(const struct outcome *run,
   }
   return text;
 }
-/* What text for people adds to that sentence, such as " (deadlock)"; or "". JSON omits it. */
+/* What the analysis of the counterexample adds to that sentence, such as " (deadlock)"; or "".
+ * The sentences of the properties are made before that analysis, and so lack it too. */
 const char *outcome_remark(const struct outcome *);
-#define OUTCOME_DEADLOCK " (deadlock)"
+const char *outcome_claim_remark(const struct outcome *, const struct outcome_claim *);
+/* Prints the sentence and its remark. */
+void outcome_print_message(const struct outcome *, FILE *);
 /* For a verdict without the line "not checked": notes the deadlocks that it does not cover. */
 void outcome_note_deadlocks(const struct outcome *, const char *prefix, FILE *);
 /* True if deadlocks are errors in this model, but only claims were searched for. Those searches

@@ -323,11 +323,11 @@ def check_graph(t):
 def check_graph_limits(t):
     t.file("m.dve", "int x;\nprocess P { state a; init a; trans a -> a { guard x < 1500; effect x = x + 1; }; }\n"
                     "system async;\n")
-    t.error("graph", "-o", "g.dot", "m.dve", status=3, says="more than 1,000 states, too many for a readable picture: --depth 99 ")
+    t.error("graph", "-o", "g.dot", "m.dve", status=3, says="more than 100 states, too many for a readable picture: --depth 99 ")
     assert t.files() == ["m.dve"]
     assert t.run("graph", "--depth", "99", "m.dve").stderr == ""
-    done = t.run("graph", "--depth", "100", "m.dve")
-    assert len(nodes_of(done.stdout)) == 101 and "warning: a picture of 101 states" in done.stderr, done.stderr
+    t.error("graph", "--depth", "100", "m.dve", status=3, says="more than 100 states are within 100 events")
+    assert len(nodes_of(t.run("graph", "--depth", "100", "--max-states", "101", "m.dve").stdout)) == 101
     assert t.run("graph", "--max-states", "2000", "-o", "g.dot", "m.dve").stderr == ""
     assert t.files() == ["g.dot", "m.dve"]
     assert t.run("graph", "--format=aut", "m.dve").stdout.startswith("des (0, 1500, 1501)\n")

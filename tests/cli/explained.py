@@ -209,8 +209,8 @@ def check_a_process_that_others_preempt(t):
                     "active proctype S() priority 2 { r!1 } active proctype R() { r?1 } ltl { <> (x == 2) }\n")
     higher = "that no process with a priority above 2 can move: Hi[0] has 5"
     for words, needs in [(["m.pml"], higher), (["r.pml"], "that R[2] (line 2) fits the message, and " + higher),
-                         (["m.dve", "--ltl", "<> (done == 1)"], "that Hi leaves its committed state")]:
-        assert t.check(*words, status=1)["cycle"]["blocked"][0]["waits"][0]["needs"] == needs
+                         (["m.dve", "--ltl", "<> (done == 1)"], "Hi is in a committed state")]:
+        assert t.check(*words, status=1)["cycle"]["blocked"][0]["waits"][0]["because"] == needs
 
 
 # ---- filters -------------------------------------------------------------------------------

@@ -252,7 +252,8 @@ def check_who_is_stuck(t):
     frogs = os.path.join(os.path.abspath(t.source), FROGS)
     stuck = t.check("--compiler", "tcc", frogs, status=1)["stuck"]
     assert [w["process"] for w in stuck] == [f"frog on stone {i}" for i in range(2, 8)], stuck
-    assert [n["needs"] for n in stuck[0]["waits"]] == ["stone 3 to be free", "stone 4 to be free, and a frog of the other kind on 3"], stuck
+    assert [n["because"] for n in stuck[0]["waits"]] == [
+        "it needs stone 3 to be free", "it needs stone 4 to be free, and a frog of the other kind on 3"], stuck
     before = """static void explain(const void *state, struct cairn_stuck *stuck) {
   volatile int *nowhere = 0; (void)state;
   cairn_waits(stuck, "P", 7, "take", "it\\n"); cairn_is_done(stuck, "Q", 0);
@@ -279,21 +280,12 @@ def check_values_of_a_failed_condition(t):
         assert says in done.stdout, done.stdout
 
 
-def check_models_of_the_first_header(t):
-    """A shared object whose structure ends where it did in number 1 is read, one of a later number is not."""
+def check_objects_of_another_header_are_refused(t):
     t.need("cc")
-    text = (Path(t.source) / "include/cairn/model.h").read_text().replace("CAIRN_MODEL_ABI 2u", "CAIRN_MODEL_ABI 1u")
-    (t.folder / "cairn").mkdir()
-    cut = text.index("  /* ---- since number 2 ---- */")
-    t.file("cairn/model.h", text[:cut] + text[text.index("};", cut):])
-    t.file("m.c", model(more=".print_value = 0};\nconst unsigned char after[64] = {255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255, 255"))
-    for number, fine in ("1u", True), ("2u + 1", False), ("0", False):
-        t.file("n.c", (t.folder / "m.c").read_text().replace("CAIRN_MODEL_ABI", number))
-        subprocess.run(["cc", "-shared", "-fPIC", "-I", ".", "-o", "n.so", "n.c"], cwd=t.folder, check=True)
-        if fine:
-            assert t.check("n.so", "--invariant", "x < 5", status=1)["counterexample"]["final_state"] is None
-        else:
-            t.error("check", "n.so", says="of another version")
+    for number in "1u", "CAIRN_MODEL_ABI + 1":
+        t.file("n.c", model().replace("CAIRN_MODEL_ABI", number))
+        subprocess.run(["cc", "-shared", "-fPIC", "-I", f"{t.source}/include", "-o", "n.so", "n.c"], cwd=t.folder, check=True)
+        t.error("check", "n.so", says="of another version: compile it")
 
 
 def check_formulas_and_labels(t):

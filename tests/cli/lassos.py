@@ -241,8 +241,8 @@ def check_a_blocked_step_in_an_inline_shows_the_arguments(t):
     t.file("m.pml", "byte sem[2];\ninline wait(s) { s > 0 }\ninline take(i) { 1 < sem[i] }\n"
            "active proctype P() { wait(sem[0]) }\nactive proctype Q() { take(1) }\n")
     waits = [p["waits"][0] for p in t.check("m.pml", status=1)["stuck"]]
-    assert [(w["statement"], w["needs"]) for w in waits] == [
-        ("sem[0] > 0", "sem[0] > 0, is 0"), ("1 < sem[1]", "1 < sem[1], is 0")], waits
+    assert [(w["statement"], w["because"]) for w in waits] == [
+        ("sem[0] > 0", "sem[0] > 0 is false: sem[0] is 0"), ("1 < sem[1]", "1 < sem[1] is false: sem[1] is 0")], waits
 
 
 def check_a_cycle_must_be_fair_to_processes_beyond_the_limit(t):

@@ -791,9 +791,9 @@ def check_what_transitions_lack(t):
     answer = json.loads(t.run("check", "--property", "deadlock", "--json", "-", "m.pnml", status=1).stdout)
     (marking,) = answer["stuck"]
     assert marking["process"] is None and marking["left_out"] == 0
-    assert [(w["statement"], w["needs"]) for w in marking["waits"]] == [
-        ("go", "1 token in p, has 0"), ("pair", "2 tokens in q, has 1"),
-        ("both", "3 tokens in q, has 1; 1 token in r, has 0")], marking["waits"]
+    assert [(w["statement"], w["because"]) for w in marking["waits"]] == [
+        ("go", "p is empty"), ("pair", "it needs 2 tokens in q, which has 1"),
+        ("both", "it needs 3 tokens in q, which has 1; r is empty")], marking["waits"]
     shown = t.run("check", "--property", "deadlock", "m.pnml", status=1).stdout
     assert "pair is blocked: it needs 2 tokens in q, which has 1" in shown and "go is blocked: p is empty" in shown, shown
     answer = json.loads(t.run("check", "--invariant", "p + r >= 1", "--json", "-", "m.pnml", status=1).stdout)

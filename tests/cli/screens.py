@@ -8,6 +8,7 @@ screens; read the difference before you commit it.
 """
 
 import difflib
+import json
 import os
 import re
 import shlex
@@ -105,9 +106,10 @@ def check_a_long_lasso_gets_a_hint(t):
 
 def check_details_and_statistics_leave_the_search_alone(t):
     copy_models(t)
-    usual, *others = (t.check("commit.pml", "-D", "N=8", "--claim", "none", *more)
-                      for more in ([], ["--details"], ["--stats"]))
-    for other in others:
+    words = ["commit.pml", "-D", "N=8", "--claim", "none"]
+    usual = t.check(*words)
+    t.run("check", *words, "--stats", "--json", "stats.json")
+    for other in t.check(*words, "--details"), json.loads((t.folder / "stats.json").read_text()):
         assert usual["plan"]["reductions"] and (usual["plan"], usual["states"]) == (other["plan"], other["states"])
 
 

@@ -186,9 +186,9 @@ def check_a_d_proctype_must_be_deterministic(t):
 def check_unnamed_formulas_are_numbered_as_in_spin(t):
     t.file("m.pml", "bit x; init { x = 1 } ltl named { <> x } ltl { <> x } ltl { [] !x }")
     t.check("m.pml", "--claim", "ltl_0")
-    for name in "ltl_1", "ltl_2":
-        assert t.check("m.pml", "--claim", name, "--trail", "m.trail", status=1)["claims"][0]["name"] == "ltl_1"
-        t.run("trail", "m.pml", "m.trail")
+    assert t.check("m.pml", "--claim", "ltl_1", "--trail", "m.trail", status=1)["claims"][0]["name"] == "ltl_1"
+    t.run("trail", "m.pml", "m.trail")
+    t.error("check", "m.pml", "--claim", "ltl_2", says="ltl_2")
 
 
 if __name__ == "__main__":

@@ -116,7 +116,7 @@ def check_channels(t):
 def check_conjunctions(t):
     text = "byte a[3]; init { a[0] = 1; a[2] = 1; a[2] = 0 }\nltl p { %s }"
     error = decide(t, text % "forall (i : 0 .. 2) { [] (a[i] >= old(a[i])) }", 3)["error"]
-    assert error["named_values"] == "forall fails for i = 2: a[2] = 0, old(a[2]) = 1", error
+    assert error["values"] == "forall fails for i = 2: a[2] = 0, old(a[2]) = 1", error
     decide(t, text % "[] (a[0] >= old(a[0])) && [] (a[2] == 0)", 2)
 
 

@@ -52,17 +52,17 @@ def check_who_is_stuck(t):
     t.file("m.pml", STUCK)
     answer = t.check("m.pml", status=1)
     assert answer["error"]["kind"] == "invalid-end-state" and answer["error"]["values"] is None
-    needs = {w["process"]: [n["needs"] for n in w["waits"]] for w in answer["stuck"]}
+    needs = {w["process"]: [n["because"] for n in w["waits"]] for w in answer["stuck"]}
     assert needs == {
-        "phil[0]": ["fork[right] == 0, is 1 (right = 1)"],
-        "phil[1]": ["fork[right] == 0, is 1 (right = 2)"],
-        "phil[2]": ["fork[right] == 0, is 1 (right = 0)"],
-        "sender[3]": ["room in c, which is full: 1 message"],
-        "receiver[4]": ["a partner that sends to r: other[5] (line 20) does not fit the message"],
-        "other[5]": ["a partner that receives from r: receiver[4] (line 19) does not fit the message"],
-        "third[6]": ["such a message: the first in c is req, 1"],
-        "both[7]": ["turn == 1, is 0"],
-        "late[8]": ["(turn == 2 || turn == 3), with turn = 0"]}, needs
+        "phil[0]": ["fork[right] == 0 is false: fork[1] is 1, right is 1"],
+        "phil[1]": ["fork[right] == 0 is false: fork[2] is 1, right is 2"],
+        "phil[2]": ["fork[right] == 0 is false: fork[0] is 1, right is 0"],
+        "sender[3]": ["c is full"],
+        "receiver[4]": ["other[5] (line 20) sends to r, but the message does not match"],
+        "other[5]": ["receiver[4] (line 19) receives from r, but the message does not match"],
+        "third[6]": ["the first message in c is <req, 1>, which does not match"],
+        "both[7]": ["turn == 1 is false: turn is 0"],
+        "late[8]": ["turn == 2 is false: turn is 0; turn == 3 is false: turn is 0"]}, needs
     assert [w["process"] for w in answer["stuck"] if w["valid_end"]] == ["receiver[4]"]
     one = waits(answer, "phil[0]")
     assert (one["file"], one["line"], one["label"], one["left_out"]) == ("m.pml", 13, "hungry", 0)
@@ -92,9 +92,9 @@ active proctype p() { c!1,2;
 active proctype q() { i == 3 }
 """)
     answer = t.check("m.pml", status=1)
-    assert [n["needs"] for n in waits(answer, "p[0]")["waits"]] == [
-        "i == 7, is 0", "such a message (want = 9): the first in c is 1, 2",
-        "such a message in c, which has none among its 1", "a[0] > 4, is 0; and i == 1, is 0"]
+    assert [n["because"] for n in waits(answer, "p[0]")["waits"]] == [
+        "i == 7 is false: i is 0", "the first message in c is <1, 2>, which does not match (want = 9)",
+        "no message in c matches", "a[0] > 4 is false: a[0] is 0"], answer["stuck"]
     shown = t.run("check", "m.pml", status=1).stdout
     assert "c?eval(want),_ is blocked: the first message in c is <1, 2>, which does not match (want = 9)" in shown, shown
 
@@ -106,8 +106,8 @@ active proctype younger() { x == 1 }
 """)
     answer = t.check("m.pml", status=1)
     older = waits(answer, "older[0]")
-    assert older["valid_end"] and older["waits"][0]["needs"] == \
-        "that younger[1], which was started later, ends first", older
+    assert older["valid_end"] and older["waits"][0]["because"] == \
+        "younger[1] was started later, and must end first", older
 
 
 def check_provided_and_locals_of_others(t):
@@ -116,8 +116,8 @@ active proctype p() provided (x == 2) { x = 1 }
 active proctype q() { mtype m = red; m == green }
 """)
     answer = t.check("m.pml", status=1)
-    assert waits(answer, "p[0]")["waits"][0]["needs"] == "provided x == 2, is 0"
-    assert waits(answer, "q[1]")["waits"][0]["needs"] == "m == green, is red"
+    assert waits(answer, "p[0]")["waits"][0]["because"] == "in its provided clause, x == 2 is false: x is 0"
+    assert waits(answer, "q[1]")["waits"][0]["because"] == "m == green is false: m is red"
 
 
 def check_stuck_in_dve(t):
@@ -128,11 +128,11 @@ process R { state a, b; init a; trans a -> b { guard taken == 2; sync c?; }; }
 system async;
 """)
     answer = t.check("--property", "deadlock", "m.dve", status=1)
-    needs = {w["process"]: [n["needs"] for n in w["waits"]] for w in answer["stuck"]}
+    needs = {w["process"]: [n["because"] for n in w["waits"]] for w in answer["stuck"]}
     assert needs == {
-        "P": ["taken == 1, is 0", "a partner that receives from c: the guard of R (line 4) is false"],
-        "Q": ["a message in d, which is empty"],
-        "R": ["taken == 2, is 0"]}, needs
+        "P": ["taken == 1 is false: taken is 0", "R (line 4) receives from c, but its guard is false"],
+        "Q": ["d is empty"],
+        "R": ["taken == 2 is false: taken is 0"]}, needs
     assert waits(answer, "P")["label"] == "a" and not any(w["valid_end"] for w in answer["stuck"])
     assert t.check("m.dve")["stuck"] is None
 
@@ -255,10 +255,10 @@ def check_a_shown_value_is_that_of_its_text(t):
 def check_a_blocked_term_is_explained_as_written(t):
     options = "if :: full(c) :: empty(c) :: when(one, x) :: records?eval(u) fi"
     waiter = t.check(t.file("m.pml", TERMS % options), status=1)["stuck"][-1]
-    assert [w["needs"] for w in waiter["waits"]] == [
+    assert [w["because"] for w in waiter["waits"]] == [
         "full(c), with len(c) = 2", "empty(c), with len(c) = 2",
         "nfull(one) || one?[eval(x)] || enabled(x), with nfull(one) = 0, len(one) = 1, one?[eval(x)] = 0, x = 3, "
-        "enabled(x) = 0", "such a message (u.f[0] = 0, u.f[1] = 4): the first in records is 0, 0"], waiter
+        "enabled(x) = 0", "such a message (u.f[0] = 0, u.f[1] = 4): the first in records is 0, 0"], [w["because"] for w in waiter["waits"]]
 
 
 if __name__ == "__main__":

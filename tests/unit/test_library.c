@@ -187,12 +187,7 @@ static void test_functions(void **state) {
   assert_string_equal(cairn_state_text(c, 0), "(0)\n");
   assert_string_equal(cairn_state_text(c, cairn_steps(c)), "(4)\n");
   assert_null(cairn_state_text(c, cairn_steps(c) + 1));
-  /* Of the first number of the header: what it had not is not looked at. */
-  old.abi = 1;
-  assert_int_equal(cairn_model_functions(c, "numbers", &old), 0);
-  assert_int_equal(cairn_run(c), CAIRN_VIOLATED);
-  assert_null(cairn_state_text(c, 0));
-  old.abi = CAIRN_MODEL_ABI + 1;
+  old.abi = CAIRN_MODEL_ABI - 1;
   assert_int_equal(cairn_model_functions(c, "numbers", &old), 0);
   assert_int_equal(cairn_run(c), CAIRN_REJECTED);
   assert_non_null(strstr(cairn_messages(c), "another version"));

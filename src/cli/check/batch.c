@@ -342,8 +342,8 @@ static void write_checks(const struct batch *s, FILE *out) {
 }
 
 static void write_objects(const struct batch *s, FILE *out) {
-  fprintf(out, "{\n  \"format\": 1,\n  \"cairn\": \"%s\",\n  \"verdict\": \"%s\",\n",
-          CAIRN_VERSION, outcome_verdict_name(verdict_of_all(s)));
+  fprintf(out, "{\n  \"format\": %d,\n  \"cairn\": \"%s\",\n  \"verdict\": \"%s\",\n",
+          JSON_FORMAT, CAIRN_VERSION, outcome_verdict_name(verdict_of_all(s)));
   if (s->sizes.n > 0)
     sizes_write(&s->sizes, s->reply, s->n, out);
   if (batch_is_test(s))

@@ -150,10 +150,8 @@ static void print_texts(const struct child *c, const struct options *o, struct d
                         const struct texts *texts) {
   struct outcome outcome = *driver_result(d)->outcome;
   const struct outcome *with_trail = driver_result(d)->with_trail;
-  outcome_print_sentence(with_trail != NULL ? with_trail : &outcome,
-                         texts->file[CHILD_SENTENCE]);
-  fputs(outcome_remark(with_trail != NULL ? with_trail : &outcome),
-        texts->file[CHILD_SENTENCE]);
+  outcome_print_message(with_trail != NULL ? with_trail : &outcome,
+                        texts->file[CHILD_SENTENCE]);
   expected_print_unmet(&outcome, "    ", loaded_color(o, stdout), texts->file[CHILD_UNMET]);
   if (o->problem[0] != '\0')
     fprintf(o->messages, "%s: error: %s\n", c->label, o->problem);

@@ -41,7 +41,7 @@ struct explanation {
   bool *fits, *is_tried;     /* by statement */
   struct approach *approach; /* by location */
   struct waiting {
-    struct ts_blocked blocked; /* without a reason until the process was seen there */
+    struct ts_blocked blocked; /* without a sentence until the process was seen there */
     bool is_executed;
   } * waiting; /* by action */
   uint32_t max_distance;
@@ -199,7 +199,7 @@ static void note_reason(struct explanation *e, uint32_t action, const uint8_t *s
   const struct ts *ts = e->c->runs->reduced.ts;
   const struct ts_mover *m = ts->shape->action[action].mover;
   struct ts_waiters all;
-  e->waiting[action].blocked.reason = "";
+  e->waiting[action].blocked.sentence = "";
   ts_explain_waiters(ts, state, e->c->runs->loaded.arena, &all);
   for (const struct ts_waiter *w = all.at; w < all.at + all.n; w++)
     for (uint32_t i = 0; w->owner == m->owner && i < w->n_blocked; i++)
@@ -214,8 +214,9 @@ static void visit_location(struct explanation *e, const struct ts_owner *owner,
   const struct runs_view *v = &e->c->runs->reduced;
   for (uint32_t a = 0; a < v->ts->shape->n_actions; a++) {
     const struct ts_mover *m = v->ts->shape->action[a].mover;
-    if (m->owner != owner || m->location != location || e->waiting[a].blocked.reason != NULL ||
-        e->waiting[a].is_executed || approach_of(e, m) == NULL)
+    if (m->owner != owner || m->location != location ||
+        e->waiting[a].blocked.sentence != NULL || e->waiting[a].is_executed ||
+        approach_of(e, m) == NULL)
       continue;
     uint32_t *step = ARENA_ARRAY(e->c->arena, n_steps + 1, uint32_t);
     const struct ts_event_prefix steps = {
@@ -291,7 +292,7 @@ static bool is_bypassed(const struct explanation *e, const struct ts_shape *shap
         other->print == own->print &&
         (e->waiting[a].is_executed
              ? other->distance <= own->distance
-             : other->distance < own->distance && e->waiting[a].blocked.reason != NULL))
+             : other->distance < own->distance && e->waiting[a].blocked.sentence != NULL))
       return true;
   }
   return false;

@@ -89,7 +89,7 @@ static void print_obstacles(const struct conformance *c) {
     if (o->process != NULL)
       printf("  %s cannot execute %s:%u  %s\n", o->process, o->blocked.position.file,
              o->blocked.position.line, o->blocked.statement);
-    if (o->process != NULL && *o->blocked.reason != '\0')
+    if (o->process != NULL && *o->blocked.sentence != '\0')
       printf("    %s\n", o->blocked.sentence);
   }
   if (c->n_obstacles > 0 && !c->is_explained)
@@ -252,7 +252,7 @@ void conformance_write(const struct conformance *c, struct json *json) {
     json_close_object(json);
     json_put_string(json, "process", o->process);
     json_put_string(json, "statement", o->blocked.statement);
-    json_put_string(json, "reason", o->blocked.reason);
+    json_put_string(json, "reason", o->blocked.sentence);
     steps_write_position(json, &o->blocked.position);
     json_close_object(json);
   }

@@ -61,10 +61,7 @@ static void describe_claim(const struct outcome *outcome, const struct outcome_c
   if (claim->is_undecided)
     fputs("its search ended at this error: ", c->out);
   fputs(claim->sentence, c->out);
-  if (claim->is_shown)
-    fputs(outcome_remark(outcome), c->out);
-  else if (claim->error == SEARCH_INVALID_END)
-    fputs(OUTCOME_DEADLOCK, c->out);
+  fputs(outcome_claim_remark(outcome, claim), c->out);
   if (!claim->is_shown && claim->stops)
     fputs("; the run stops", c->out);
   else if (!claim->is_shown && claim->excluded_by != SEARCH_UNFAIR &&
@@ -90,8 +87,7 @@ static json_t *findings_report(struct driver *driver) {
   json_t *rows = rpc_get(report, "profile.rows");
   rewind(c.out);
   json_object_del(report, "counterexample");
-  outcome_print_sentence(outcome, c.out);
-  fputs(outcome_remark(outcome), c.out);
+  outcome_print_message(outcome, c.out);
   set_message(report, &c);
   print_cause(outcome, c.out);
   json_object_set_new(rpc_get(report, "error"), "cause", rpc_take_text(c.out, &c.text));

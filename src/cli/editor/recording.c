@@ -159,8 +159,7 @@ json_t *recording_ending(const struct recording *r) {
   if (result.error.kind == SEARCH_NO_ERROR || r->run->ending != NULL)
     return rpc_text("%s", r->run->ending != NULL ? r->run->ending : "the trail ends here");
   outcome_judge(&outcome);
-  outcome_print_sentence(&outcome, r->steps.out);
-  fputs(outcome_remark(&outcome), r->steps.out);
+  outcome_print_message(&outcome, r->steps.out);
   return rpc_take_text(r->steps.out, &r->text);
 }
 

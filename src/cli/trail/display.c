@@ -115,8 +115,7 @@ static void write_svg(void *context, FILE *out) {
   if (s->run->error->kind == SEARCH_NO_ERROR)
     fprintf(to, "a run, %s", origin_of(s));
   else
-    outcome_print_sentence(&s->outcome, to);
-  fputs(outcome_remark(&s->outcome), to);
+    outcome_print_message(&s->outcome, to);
   const bool ok = fclose(to) == 0;
   struct arena *arena = s->run->loaded->arena;
   const char *title =

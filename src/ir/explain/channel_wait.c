@@ -4,10 +4,6 @@
 
 #include "ts/describe/value.h"
 
-#include <stdio.h>
-
-#define MESSAGE_WIDTH 200u
-
 /* A send or receive, whether the edge names its channel (DVE) or computes its number
  * (Promela). */
 struct channel_op {
@@ -103,34 +99,6 @@ bool channel_has_mismatch(const struct evaluation *e, const struct ir_edge *edge
          evaluate_message(e, o) == TS_NONE;
 }
 
-/* What a buffered receive waits for. `o` is NULL for DVE, whose receives match no values. */
-static struct wait receive(struct arena *arena, const struct evaluation *e,
-                           const struct ts_channel *c, const struct ir_operation *o) {
-  const uint32_t n = count(e, c);
-  if (n == 0)
-    return (struct wait){arena_printf(arena, "a message in %s, which is empty", c->name),
-                         fill_text(arena, e, c)};
-  if (o == NULL || evaluate_message(e, o) != TS_NONE)
-    return WAIT_UNKNOWN;
-  const char *reason =
-      o->random || c->is_unordered
-          ? arena_printf(arena, "such a message in %s, which has none%s among its %u", c->name,
-                         matched_values(arena, e, o), n)
-          : arena_printf(arena, "such a message%s: the first in %s is %s",
-                         matched_values(arena, e, o), c->name, message_text(arena, e, c, 0));
-  return (struct wait){reason, channel_why_no_message(arena, e, o)};
-}
-
-static struct wait send(struct arena *arena, const struct evaluation *e,
-                        const struct ts_channel *c) {
-  const uint32_t n = count(e, c);
-  if (n < c->capacity || e->model->lossy)
-    return WAIT_UNKNOWN;
-  return (struct wait){arena_printf(arena, "room in %s, which is full: %u message%s", c->name,
-                                    n, n == 1 ? "" : "s"),
-                       fill_text(arena, e, c)};
-}
-
 /* ---- rendezvous ---- */
 
 struct partner {
@@ -141,11 +109,9 @@ struct partner {
 
 /* Records in *out an edge from the current location of `other` that has the opposite operation,
  * preferring one whose guard holds. */
-static void find_in(const struct evaluation *e, const struct evaluation *other,
-                    const struct ir_process *p, const char *name, struct channel_op op,
-                    struct partner *out) {
+static void find_in(const struct evaluation *other, const struct ir_process *p,
+                    const char *name, struct channel_op op, struct partner *out) {
   const uint32_t at = evaluate_location(other, p, other->instance);
-  (void)e;
   for (uint32_t i = 0; i < p->n_edges && !out->guard_holds; i++) {
     const struct ir_edge *edge = &p->edge[i];
     if (edge->from != at)
@@ -174,47 +140,43 @@ static struct partner find_partner(struct arena *arena, const struct evaluation 
         (m->has_instances ? other.instance == NULL : m->process[i]->is_property))
       continue;
     const struct ir_process *p = m->has_instances ? other.instance->process : m->process[i];
-    find_in(e, &other, p,
-            m->has_instances ? arena_printf(arena, "%s[%u]", p->name, i) : p->name, op, &found);
+    find_in(&other, p, m->has_instances ? arena_printf(arena, "%s[%u]", p->name, i) : p->name,
+            op, &found);
   }
   return found;
 }
 
-static struct wait rendezvous(struct arena *arena, const struct evaluation *e,
+static const char *rendezvous(struct arena *arena, const struct evaluation *e,
                               const struct ts_channel *c, struct channel_op op,
-                              struct wait preempted) {
+                              const char *preempted) {
   const struct partner p = find_partner(arena, e, op);
   const char *half = op.sends ? "receives from" : "sends to";
-  const char *partner = arena_printf(arena, "a partner that %s %s", half, c->name);
   if (p.name == NULL)
-    return (struct wait){arena_printf(arena, "%s: nobody does now", partner),
-                         arena_printf(arena, "no process %s %s now", half, c->name)};
+    return arena_printf(arena, "no process %s %s now", half, c->name);
   const char *who = arena_printf(arena, "%s (line %u)", p.name, p.line);
   if (!p.guard_holds)
-    return (struct wait){
-        arena_printf(arena, "%s: the guard of %s is false", partner, who),
-        arena_printf(arena, "%s %s %s, but its guard is false", who, half, c->name)};
-  if (*preempted.reason == '\0')
-    return (struct wait){
-        arena_printf(arena, "%s: %s does not fit the message", partner, who),
-        arena_printf(arena, "%s %s %s, but the message does not match", who, half, c->name)};
-  return (struct wait){
-      arena_printf(arena, "that %s fits the message, and %s", who, preempted.reason),
-      arena_printf(arena, "the message of %s does not match, or %s", who, preempted.sentence)};
+    return arena_printf(arena, "%s %s %s, but its guard is false", who, half, c->name);
+  if (*preempted == '\0')
+    return arena_printf(arena, "%s %s %s, but the message does not match", who, half, c->name);
+  return arena_printf(arena, "the message of %s does not match, or %s", who, preempted);
 }
 
-struct wait channel_wait(struct arena *arena, const struct evaluation *e,
-                         const struct ir_edge *edge, struct wait preempted) {
+/* An edge of DVE has no `operation`, and its receives match no values. */
+const char *channel_wait(struct arena *arena, const struct evaluation *e,
+                         const struct ir_edge *edge, const char *preempted) {
+  const struct ir_operation *o = edge->operation;
   const struct channel_op op = channel_op_of(e, edge);
-  if (op.channel == TS_NONE && edge->operation != NULL) {
-    const char *name = reason_text(arena, e, edge->operation->channel);
-    return (struct wait){arena_printf(arena, "a channel: %s is none", name),
-                         arena_printf(arena, "%s is not a channel", name)};
-  }
+  if (op.channel == TS_NONE && o != NULL)
+    return arena_printf(arena, "%s is not a channel", reason_text(arena, e, o->channel));
   if (op.channel == TS_NONE || e->model->synchronous)
-    return WAIT_UNKNOWN;
+    return "";
   const struct ts_channel *c = &ts_notes(e->shape)->channel[op.channel];
   if (c->capacity == 0)
     return rendezvous(arena, e, c, op, preempted);
-  return op.sends ? send(arena, e, c) : receive(arena, e, c, edge->operation);
+  if (op.sends)
+    return count(e, c) < c->capacity || e->model->lossy ? "" : fill_text(arena, e, c);
+  if (count(e, c) == 0)
+    return fill_text(arena, e, c);
+  return o == NULL || evaluate_message(e, o) != TS_NONE ? ""
+                                                        : channel_why_no_message(arena, e, o);
 }

@@ -4,16 +4,10 @@
 
 #include "ir/explain/reason.h"
 
-/* Why a statement is blocked, as `reason` and `sentence` of struct ts_blocked. */
-struct wait {
-  const char *reason, *sentence;
-};
-#define WAIT_UNKNOWN ((struct wait){"", ""})
-
-/* Why the edge's send or receive is blocked. `preempted` is why other processes take
- * precedence, which may be unknown too. */
-struct wait channel_wait(struct arena *, const struct evaluation *, const struct ir_edge *,
-                         struct wait preempted);
+/* Why the edge's send or receive is blocked; "" if that is unknown. `preempted` is why other
+ * processes take precedence, which may be "" too. */
+const char *channel_wait(struct arena *, const struct evaluation *, const struct ir_edge *,
+                         const char *preempted);
 
 /* True for a receive that needs the first message of a buffer, which does not match. */
 bool channel_has_mismatch(const struct evaluation *, const struct ir_edge *);

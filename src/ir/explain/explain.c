@@ -3,7 +3,7 @@
  *
  * Each edge that leaves a process's location is tested in order: the `provided` clause, its
  * guard, and then its termination or channel operation. The first test that fails is reported
- * as the reason why the statement is blocked.
+ * as the reason why the statement is blocked. A reason that is unknown is "".
  */
 #include "ir/explain/channel_wait.h"
 #include "ir/explain/execute.h"
@@ -33,14 +33,11 @@ struct waiting {
 };
 
 /* Names the next younger process, which must terminate before this one can. */
-static struct wait younger(const struct waiting *w) {
+static const char *younger(const struct waiting *w) {
   const struct ir_instance *instance = evaluate_instance(&w->e, w->e.self + 1);
-  if (instance == NULL)
-    return WAIT_UNKNOWN;
-  const char *name = instance->owner->name;
-  return (struct wait){
-      arena_printf(w->arena, "that %s, which was started later, ends first", name),
-      arena_printf(w->arena, "%s was started later, and must end first", name)};
+  return instance == NULL ? ""
+                          : arena_printf(w->arena, "%s was started later, and must end first",
+                                         instance->owner->name);
 }
 
 /* The priority of a live process. */
@@ -51,7 +48,7 @@ static uint32_t priority_of(const struct evaluation *e, const struct ir_process 
 
 /* Why an executable statement may not be taken: other processes have a higher priority, or are
  * at a committed location. */
-static struct wait preempted(const struct waiting *w) {
+static const char *preempted(const struct waiting *w) {
   const struct ir_model *m = w->e.model;
   const char *list = "";
   for (uint32_t i = 0; m->uses_priority && i < m->n_slots; i++) {
@@ -61,56 +58,45 @@ static struct wait preempted(const struct waiting *w) {
       list = arena_printf(w->arena, "%s%s%s has %u", list, *list == '\0' ? "" : ", ",
                           other->owner->name, priority_of(&w->e, other->process, i));
   }
-  if (*list != '\0') {
-    const uint32_t own = priority_of(&w->e, w->process, w->e.self);
-    return (struct wait){arena_printf(w->arena,
-                                      "that no process with a priority above %u can move: %s",
-                                      own, list),
-                         arena_printf(w->arena, "its priority is only %u, and %s", own, list)};
-  }
+  if (*list != '\0')
+    return arena_printf(w->arena, "its priority is only %u, and %s",
+                        priority_of(&w->e, w->process, w->e.self), list);
   for (uint32_t i = 0; !m->has_instances && i < m->n_processes; i++) {
     const struct ir_process *p = m->process[i];
     if (p->is_property ||
         !(p->location[evaluate_location(&w->e, p, NULL)].flags & IR_COMMITTED))
       continue;
     if (p == w->process)
-      return WAIT_UNKNOWN;
+      return "";
     list = p->name;
   }
-  if (*list == '\0')
-    return WAIT_UNKNOWN;
-  return (struct wait){arena_printf(w->arena, "that %s leaves its committed state", list),
-                       arena_printf(w->arena, "%s is in a committed state", list)};
+  return *list == '\0' ? "" : arena_printf(w->arena, "%s is in a committed state", list);
 }
 
 /* Why the `provided` clause or the guard blocks the edge, if one does. */
-static struct wait false_condition(const struct waiting *w, const struct ir_edge *edge) {
+static const char *false_condition(const struct waiting *w, const struct ir_edge *edge) {
   const struct ir_expr *provided = w->process->provided;
   const struct evaluation *e = &w->e;
   struct arena *arena = w->arena;
   struct ir_value value = provided == NULL ? ir_unknown : evaluate(e, provided);
   if (value.known && value.value == 0)
-    return (struct wait){
-        arena_printf(arena, "provided %s", reason_condition(arena, e, provided)),
-        arena_printf(arena, "in its provided clause, %s", sentence_false(arena, e, provided))};
+    return arena_printf(arena, "in its provided clause, %s",
+                        sentence_false(arena, e, provided));
   if (edge->guard == NULL)
-    return WAIT_UNKNOWN;
+    return "";
   const char *failure = reason_failure(arena, e, edge->guard);
   if (failure != NULL)
-    return (struct wait){failure, arena_printf(arena, "%s cannot be evaluated: %s",
-                                               reason_text(arena, e, edge->guard), failure)};
+    return arena_printf(arena, "%s cannot be evaluated: %s", reason_text(arena, e, edge->guard),
+                        failure);
   value = evaluate(e, edge->guard);
-  if (value.known && value.value != 0)
-    return WAIT_UNKNOWN;
-  return (struct wait){reason_condition(arena, e, edge->guard),
-                       sentence_false(arena, e, edge->guard)};
+  return value.known && value.value != 0 ? "" : sentence_false(arena, e, edge->guard);
 }
 
 /* Equal statements on one line that are blocked for the same reason are listed once. */
 static bool is_listed(const struct waiting *w, const struct ts_blocked *blocked) {
   for (uint32_t i = 0; i < w->blocked.n; i++)
     if (w->blocked.at[i].position.line == blocked->position.line &&
-        strcmp(w->blocked.at[i].reason, blocked->reason) == 0 &&
+        strcmp(w->blocked.at[i].sentence, blocked->sentence) == 0 &&
         strcmp(w->blocked.at[i].statement, blocked->statement) == 0)
       return true;
   return false;
@@ -120,16 +106,15 @@ static void add_edge(struct waiting *w, const struct ir_edge *edge) {
   if (ir_is_later_place(edge->operation) ||
       (edge->instances != NULL && evaluate(&w->e, edge->instances).value == 0))
     return;
-  struct wait wait = false_condition(w, edge);
-  const bool is_guard = *wait.reason != '\0';
+  const char *why = false_condition(w, edge);
+  const bool is_guard = *why != '\0';
   if (!is_guard)
-    wait =
+    why =
         edge->flags & IR_ENDS ? younger(w) : channel_wait(w->arena, &w->e, edge, preempted(w));
-  if (*wait.reason == '\0')
-    wait = preempted(w);
+  if (*why == '\0')
+    why = preempted(w);
   const struct ts_blocked blocked = {.statement = ir_edge_text(w->arena, w->e.model, edge),
-                                     .reason = wait.reason,
-                                     .sentence = wait.sentence,
+                                     .sentence = why,
                                      .is_guard = is_guard,
                                      .is_mismatch =
                                          !is_guard && channel_has_mismatch(&w->e, edge),
@@ -243,7 +228,7 @@ static void reads(const struct ts_explain *x, bool is_property, uint32_t i,
     return;
   const struct ir_expr *condition =
       (is_property ? e.model->property : e.model->atoms.at)[i].condition;
-  const char *values = reason_named_values(arena, &e, condition, "=");
+  const char *values = reason_values(arena, &e, condition, "=");
   e.reads = NULL;
   if (*values != '\0' && evaluate_failing(&e, condition) == NULL)
     ts_reads_add_values(out, values, arena);
@@ -259,7 +244,7 @@ static const char *property(const struct ts_explain *x, uint32_t i, const uint8_
   const char *failure = reason_failure(arena, &e, m->property[i].condition);
   if (failure != NULL)
     return failure;
-  const char *values = reason_values(arena, &e, m->property[i].condition);
+  const char *values = reason_values(arena, &e, m->property[i].condition, "=");
   return *values == '\0' ? NULL : values;
 }
 
@@ -271,7 +256,7 @@ static const char *step(const struct ts_explain *x, uint32_t atom,
   e.old = state[0];
   const char *failure = reason_failure(arena, &e, condition);
   e.reads = out;
-  const char *values = reason_named_values(arena, &e, condition, "=");
+  const char *values = reason_values(arena, &e, condition, "=");
   return failure != NULL ? failure : *values == '\0' ? NULL : values;
 }
 

@@ -30,11 +30,8 @@ static const char *failure(struct replay *r, const struct ir_expr *x) {
 }
 
 static const char *values_or_null(struct replay *r, const struct ir_expr *x) {
-  const char *values = reason_values(r->arena, &r->e, x);
-  if (*values == '\0')
-    return NULL;
-  r->reads.values = reason_named_values(r->arena, &r->e, x, "=");
-  return values;
+  const char *values = reason_values(r->arena, &r->e, x, "=");
+  return *values == '\0' ? NULL : values;
 }
 
 static bool is_form(const struct ir_expr *x, const void *unused) {

@@ -1,8 +1,4 @@
-/* reason.c - explains why a condition is false in a state. See reason.h.
- *
- * Only the false parts of a conjunction are shown. A comparison with a constant is explained by
- * the value of its other side, and any other condition by the values of its variables.
- */
+/* reason.c - the values that an expression reads in a state, and why it fails. See reason.h. */
 #include "ir/explain/reason.h"
 
 #include "ts/describe/value.h"
@@ -42,7 +38,8 @@ const char *reason_value(struct arena *arena, const struct evaluation *e,
 struct value_list {
   struct arena *arena;
   const struct evaluation *e;
-  const char *verb; /* as in reason_named_values(); NULL for reason_values() */
+  const char
+      *verb; /* as in reason_values(); NULL: "=", and each term is named as it is written */
   bool is_in_index; /* the terms being added only select an element */
   bool is_old;      /* they are below an IR_OLD */
   const char *text;
@@ -121,23 +118,23 @@ static const char *dated(const struct value_list *v, const char *name) {
   return v->is_old ? arena_printf(v->arena, "old(%s)", name) : name;
 }
 
-/* For people, the name of an element shows the _pid in its index, and "c is c" says nothing. */
+/* The resolved name of an element shows the _pid in its index, and "c is c" says nothing. */
 static void add_value(struct value_list *v, const struct ir_expr *x) {
   const struct ir_value value = evaluate(v->e, x);
-  const bool is_for_people = v->verb != NULL;
+  const bool is_resolved = v->verb != NULL;
   if (!value.known || v->n == REASON_MAX ||
-      (is_for_people && v->is_in_index && x->kind == IR_SELF))
+      (is_resolved && v->is_in_index && x->kind == IR_SELF))
     return;
-  const char *name = (is_for_people ? reason_name : written_name)(v->arena, v->e, x);
+  const char *name = (is_resolved ? reason_name : written_name)(v->arena, v->e, x);
   const char *shown = reason_value(v->arena, v->e, x, value.value);
-  if (is_for_people && strcmp(name, shown) == 0)
+  if (is_resolved && strcmp(name, shown) == 0)
     return;
   name = dated(v, name);
   for (uint32_t i = 0; i < v->n; i++)
     if (strcmp(v->name[i], name) == 0)
       return;
   v->name[v->n] = name;
-  add_entry(v, arena_printf(v->arena, "%s %s %s", name, is_for_people ? v->verb : "=", shown));
+  add_entry(v, arena_printf(v->arena, "%s %s %s", name, is_resolved ? v->verb : "=", shown));
   v->n++;
 }
 
@@ -284,97 +281,27 @@ static void add_values(struct value_list *v, const struct ir_expr *x) {
     add_plain(v, x);
 }
 
-const char *reason_named_values(struct arena *arena, const struct evaluation *e,
-                                const struct ir_expr *x, const char *verb) {
+const char *reason_values(struct arena *arena, const struct evaluation *e,
+                          const struct ir_expr *x, const char *verb) {
   struct value_list v = {.arena = arena, .e = e, .verb = verb, .text = ""};
   add_values(&v, x);
   return v.text;
 }
 
-const char *reason_values(struct arena *arena, const struct evaluation *e,
-                          const struct ir_expr *x) {
-  return reason_named_values(arena, e, x, NULL);
-}
-
-/* ---- conditions ---- */
+/* ---- failures ---- */
 
 static bool is_constant(const struct ir_expr *x) {
   return x->kind == IR_CONST || (x->kind == IR_VARIABLE && x->variable->is_const);
-}
-
-static const char *operands_of(struct arena *arena, const struct evaluation *e,
-                               const struct ir_expr *x) {
-  struct value_list v = {.arena = arena, .e = e, .text = ""};
-  (x->is_form ? add_values : add_operands)(&v, x);
-  return v.text;
 }
 
 /* The values from which `side` is computed, such as " (right = 2)". Returns "" for a plain
  * variable. */
 static const char *parts(struct arena *arena, const struct evaluation *e,
                          const struct ir_expr *side) {
-  const char *values = operands_of(arena, e, side);
-  return *values == '\0' ? "" : arena_printf(arena, " (%s)", values);
+  struct value_list v = {.arena = arena, .e = e, .text = ""};
+  (side->is_form ? add_values : add_operands)(&v, side);
+  return *v.text == '\0' ? "" : arena_printf(arena, " (%s)", v.text);
 }
-
-/* Explains a comparison with a constant: "fork[right] == 0, is 1 (right = 2)". */
-static const char *compared(struct arena *arena, const struct evaluation *e,
-                            const struct ir_expr *x) {
-  const struct ir_expr *side = is_constant(x->b) ? x->a : x->b;
-  const struct ir_value value = evaluate(e, side);
-  if (!value.known)
-    return reason_text(arena, e, x);
-  return arena_printf(arena, "%s, is %s%s", reason_text(arena, e, x),
-                      reason_value(arena, e, side, value.value), parts(arena, e, side));
-}
-
-/* True for a term that is true or false, rather than a number. */
-static bool is_condition(const struct ir_expr *x) {
-  return x->kind == IR_AT || x->kind == IR_LOCATED || x->kind == IR_POLL ||
-         x->kind == IR_ENABLED || (x->term != IR_NO_TERM && x->term != IR_TERM_LIVE);
-}
-
-static const char *with_values(struct arena *arena, const char *text, const char *values) {
-  return *values == '\0' ? text : arena_printf(arena, "%s, with %s", text, values);
-}
-
-static const char *explain_conjunct(struct arena *arena, const struct evaluation *e,
-                                    const struct ir_expr *x) {
-  if (x->is_form)
-    return with_values(arena, reason_text(arena, e, x), reason_values(arena, e, x));
-  if (x->term == IR_TERM_NEMPTY) /* which says what the length is */
-    return arena_printf(arena, "%s, is 0%s", reason_text(arena, e, x),
-                        parts(arena, e, ir_term_base(x)));
-  if (is_condition(x))
-    return with_values(arena, reason_text(arena, e, x), operands_of(arena, e, x));
-  if (ir_is_comparison(x->kind) && is_constant(x->a) != is_constant(x->b))
-    return compared(arena, e, x);
-  if (x->kind == IR_VARIABLE || x->kind == IR_ELEMENT || ir_as_written(x) != x)
-    return arena_printf(arena, "%s, is 0%s", reason_text(arena, e, x), parts(arena, e, x));
-  if (x->kind == IR_ELSE)
-    return "that no other statement here can be executed";
-  if (x->kind == IR_TIMEOUT || x->kind == IR_STUCK)
-    return "that no statement at all can be executed";
-  return with_values(arena, reason_text(arena, e, x), reason_values(arena, e, x));
-}
-
-/* Explains the conjuncts that are false or unknown. An unknown one after a false one is left
- * out. */
-const char *reason_condition(struct arena *arena, const struct evaluation *e,
-                             const struct ir_expr *x) {
-  if (x->kind != IR_AND || x->term != IR_NO_TERM || x->is_form)
-    return explain_conjunct(arena, e, x);
-  const struct ir_value a = evaluate(e, x->a), b = evaluate(e, x->b);
-  const bool first = !a.known || a.value == 0, second = !b.known || b.value == 0;
-  if (!first)
-    return reason_condition(arena, e, x->b);
-  if (!second || (a.known && !b.known))
-    return reason_condition(arena, e, x->a);
-  return arena_printf(arena, "%s; and %s", reason_condition(arena, e, x->a),
-                      reason_condition(arena, e, x->b));
-}
-
-/* ---- failures ---- */
 
 const char *reason_number(struct arena *arena, const struct evaluation *e,
                           const struct ir_expr *x) {

@@ -1,20 +1,14 @@
-/* reason.h - explains, in terms of the model's text, why a condition is false in a state.
- * Private to this folder. */
+/* reason.h - describes, in terms of the model's text, the values that an expression reads in a
+ * state, and why evaluating it fails. Private to this folder. */
 #ifndef CAIRN_IR_EXPLAIN_REASON_H
 #define CAIRN_IR_EXPLAIN_REASON_H
 
 #include "ir/explain/evaluate.h"
 
-/* Explains a condition that is false or unknown: "fork[right] == 0, is 1 (right = 2)". */
-const char *reason_condition(struct arena *, const struct evaluation *, const struct ir_expr *);
-
-/* Lists each variable of the expression once: "x = 1, y = 2". Returns "" if there are none. */
-const char *reason_values(struct arena *, const struct evaluation *, const struct ir_expr *);
-
-/* The same for people, with each array element and channel under its own name, and with `verb`
- * before the values: "applied[2] is 1". */
-const char *reason_named_values(struct arena *, const struct evaluation *,
-                                const struct ir_expr *, const char *verb);
+/* Lists each variable of the expression once, with `verb` before its value: "x is 1, applied[2]
+ * is 0". Array elements and channels have their own names. Returns "" if there are none. */
+const char *reason_values(struct arena *, const struct evaluation *, const struct ir_expr *,
+                          const char *verb);
 /* The name that such a list gives to a variable or a similar term. */
 const char *reason_name(struct arena *, const struct evaluation *, const struct ir_expr *);
 

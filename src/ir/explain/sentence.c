@@ -51,7 +51,7 @@ static const char *clause(const struct speaker *s, const struct ir_expr *x, bool
     text = variable_clause(s, x);
   if (text != NULL)
     return text;
-  const char *values = reason_named_values(s->arena, s->e, x, "is");
+  const char *values = reason_values(s->arena, s->e, x, "is");
   return arena_printf(s->arena, "%s is %s%s%s", reason_text(s->arena, s->e, x),
                       result ? "true" : "false", *values == '\0' ? "" : ": ", values);
 }
@@ -59,7 +59,7 @@ static const char *clause(const struct speaker *s, const struct ir_expr *x, bool
 /* The values begin with the result of a `let`, or with the copy that decides a quantifier. */
 static const char *form_clause(const struct speaker *s, const struct ir_expr *x, bool result) {
   const struct ir_form *form = ir_form_of(&s->e->model->forms, x);
-  const char *values = reason_named_values(s->arena, s->e, x, "is");
+  const char *values = reason_values(s->arena, s->e, x, "is");
   if (form != NULL && form->kind == IR_LET && x->kind != IR_CONST)
     return values;
   return arena_printf(s->arena, "%s is %s%s%s", reason_text(s->arena, s->e, x),

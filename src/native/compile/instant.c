@@ -351,7 +351,8 @@ static bool build(const struct unit *unit, struct budget *budget, struct instant
     end_job(&job);
   }
   if (done && !unit_accepts_version(unit, out->symbol)) {
-    text_printf(&why->text, "its %s is of another version", unit->symbol);
+    text_printf(&why->text, "its %s is of another version: compile it with this cairn/model.h",
+                unit->symbol);
     done = false;
   }
   return done;

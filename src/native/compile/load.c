@@ -104,8 +104,9 @@ bool load_object(const struct text *object, const struct unit *unit, struct budg
       return true;
     if (unit->is_user_code)
       text_printf(&why->text,
-                  out->symbol == NULL ? "it does not define %s"
-                                      : "its %s is of another version",
+                  out->symbol == NULL
+                      ? "it does not define %s"
+                      : "its %s is of another version: compile it with this cairn/model.h",
                   unit->symbol);
     else
       text_puts(&why->text, "internal error: the compiled model does not fit this program");

@@ -11,8 +11,7 @@
 struct unit {
   const char *text;
   const char *symbol; /* name of the structure */
-  uint32_t abi;       /* the current version */
-  uint32_t oldest;    /* the oldest version that is accepted; 0: only `abi` */
+  uint32_t abi;       /* the version that it must have */
   uint32_t flags;     /* bits of the first word that are not part of the version */
   /* User code gets the system's headers and C library, may have writable variables, and its
    * diagnostics are shown to the user. Generated code needs no library and keeps no state, and
@@ -24,8 +23,7 @@ struct unit {
 };
 
 static inline bool unit_accepts_version(const struct unit *unit, const void *symbol) {
-  const uint32_t abi = *(const uint32_t *)symbol & ~unit->flags;
-  return abi <= unit->abi && abi >= (unit->oldest == 0 ? unit->abi : unit->oldest);
+  return (*(const uint32_t *)symbol & ~unit->flags) == unit->abi;
 }
 
 #endif

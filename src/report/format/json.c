@@ -23,8 +23,7 @@ static void new_line(struct json *json) {
   fprintf(json->file, "\n%*s", (int)(2 * json->depth), "");
 }
 
-static void write_string(FILE *file, const char *value) {
-  fputc('"', file);
+static void write_escaped(FILE *file, const char *value) {
   for (const unsigned char *c = (const unsigned char *)value; *c != '\0';) {
     uint32_t length = utf8_length(c);
     if (length == 0) {
@@ -43,6 +42,12 @@ static void write_string(FILE *file, const char *value) {
     }
     c += length;
   }
+}
+
+static void write_string(FILE *file, const char *value, const char *rest) {
+  fputc('"', file);
+  write_escaped(file, value);
+  write_escaped(file, rest);
   fputc('"', file);
 }
 
@@ -55,7 +60,7 @@ static void begin_value(struct json *json, const char *key) {
   }
   json->first = false;
   if (key != NULL) {
-    write_string(json->file, key);
+    write_string(json->file, key, "");
     fputs(": ", json->file);
   }
 }
@@ -98,11 +103,15 @@ void json_close_array(struct json *json) {
 }
 
 void json_put_string(struct json *json, const char *key, const char *value) {
+  json_put_joined(json, key, value, "");
+}
+
+void json_put_joined(struct json *json, const char *key, const char *value, const char *rest) {
   begin_value(json, key);
   if (value == NULL)
     fputs("null", json->file);
   else
-    write_string(json->file, value);
+    write_string(json->file, value, rest);
 }
 
 void json_put_unsigned(struct json *json, const char *key, uint64_t value) {

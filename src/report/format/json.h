@@ -11,8 +11,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
-/* The value of the key "format", in the output of all commands and in bench results. */
-enum { JSON_FORMAT = 1 };
+/* The value of the key "format" in the output of all commands. */
+enum { JSON_FORMAT = 2 };
 
 struct json {
   FILE *file;
@@ -31,6 +31,8 @@ void json_close_object(struct json *);
 void json_close_array(struct json *);
 
 void json_put_string(struct json *, const char *key, const char *value); /* NULL: null */
+/* One string that is made of two. */
+void json_put_joined(struct json *, const char *key, const char *value, const char *rest);
 void json_put_unsigned(struct json *, const char *key, uint64_t value);
 void json_put_signed(struct json *, const char *key, int64_t value);
 void json_put_real(struct json *, const char *key, double value);

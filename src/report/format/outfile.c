@@ -15,7 +15,8 @@
 
 const struct outfile_kind
     outfile_trail = {"a trail", .prefix = {"cairn trail "}},
-    outfile_json = {"JSON written by Cairn", .prefix = {"{\n  \"format\": 1,\n  \"cairn\": "}},
+    outfile_json = {"JSON written by Cairn", .prefix = {"{\n  \"format\": 2,\n  \"cairn\": ",
+                                                        "{\n  \"format\": 1,\n  \"cairn\": "}},
     outfile_junit = {"a JUnit report of this program",
                      .prefix = {"<?xml version=\"1.0\"?>\n<testsuites name=\"cairn\""}},
     outfile_graph = {"a graph written by Cairn",

@@ -39,7 +39,7 @@ static void aut_edge(const struct state_graph *g, uint64_t from, const uint8_t *
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
   char label[1200];
   const struct steps_label_options how = {
-      .inside = g->inside, .length = length, .statements = false, .is_stable = true};
+      .inside = g->inside, .length = length, .statements = false};
   const struct ts_shape *shape = g->ts->shape;
   if (ts_notes(shape)->label != NULL && shape->product_of == NULL)
     snprintf(label, sizeof label, "%s", ts_notes(shape)->label[edge->event.action]);

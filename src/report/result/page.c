@@ -119,7 +119,6 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   json_close_object(&json);
   write_labels(run->replayed->shape, &json);
   filter_write_json(page->filter, run->replayed->shape, &json);
-  json_put_string(&json, "remark", outcome_remark(run));
   json_put_bool(&json, "witness", outcome_has_witness(run));
   json_put_string(&json, "ending", page->ending);
   json_put_bool(&json, "has_error", page->has_error);

@@ -24,13 +24,6 @@ static const char *word_of(const struct outcome_claim *c) {
   return c->is_undecided ? "undecided" : outcome_verdict_name(c->verdict);
 }
 
-/* Only the counterexample that is shown has been analysed. */
-static const char *remark_of(const struct outcome *run, const struct outcome_claim *c) {
-  return c->is_shown                      ? outcome_remark(run)
-         : c->error == SEARCH_INVALID_END ? OUTCOME_DEADLOCK
-                                          : "";
-}
-
 void outcome_print_properties(const struct outcome *run, FILE *out, bool color) {
   const int width = widest_property(run);
   size_t word = 0;
@@ -45,7 +38,7 @@ void outcome_print_properties(const struct outcome *run, FILE *out, bool color) 
       outcome_print_word(c->verdict, out, color);
     fprintf(out, "%*s%s%s", (int)(word - strlen(word_of(c))), "",
             c->is_undecided ? "its search ended at this error: " : "", c->sentence);
-    fputs(remark_of(run, c), out);
+    fputs(outcome_claim_remark(run, c), out);
     if (c->verdict != OUTCOME_INCONCLUSIVE && c->error == SEARCH_NO_ERROR && !c->has_trail)
       fputs(audit_summary_caveat(&run->audit), out);
     if (c->is_implied && c->verdict == OUTCOME_VERIFIED)

@@ -45,14 +45,13 @@ static void write_error(struct json *json, const struct outcome *run) {
   bool known = error->trail.initial != TS_NONE;
   json_open_object(json, "error", true);
   json_put_string(json, "kind", is_unreachable ? unreachable : search_error_name(error->kind));
-  json_put_string(json, "message", text);
+  json_put_joined(json, "message", text, outcome_remark(run));
   if (known)
     json_put_unsigned(json, "length", error->trail.n_events);
   else
     json_put_null(json, "length");
   write_cycle(json, known ? error->trail.n_events : 0, known ? error->trail.n_cycle : 0);
   json_put_string(json, "values", run->why == NULL ? NULL : run->why->values);
-  json_put_string(json, "named_values", run->why == NULL ? NULL : run->why->named_values);
   if (run->why != NULL)
     bad_step_write_json(&run->why->step, json);
   json_put_unsigned(json, "removals", run->n_removals);
@@ -84,7 +83,7 @@ static void write_claims(struct json *json, const struct outcome *run) {
     json_put_string(json, "verdict", outcome_verdict_name(c->verdict));
     json_put_string(json, "guarantee", search_guarantee_name(c->guarantee));
     json_put_string(json, "fairness", cycle_fairness_name(c->fairness));
-    json_put_string(json, "message", c->sentence);
+    json_put_joined(json, "message", c->sentence, outcome_claim_remark(run, c));
     json_put_string(json, "error",
                     c->error != SEARCH_NO_ERROR      ? search_error_name(c->error)
                     : c->verdict == OUTCOME_VIOLATED ? unreachable
@@ -125,7 +124,7 @@ static void write_head(struct json *json, const struct outcome *run) {
   if (run->replayed == NULL)
     json_put_null(json, "counterexample");
   else
-    run_json_write(json, "counterexample", run->replayed, &r->error.trail, RUN_JSON_SHORT,
+    run_json_write(json, "counterexample", run->replayed, &r->error.trail, RUN_JSON_MAX_STEPS,
                    run->budget);
   if (r == NULL)
     json_put_null(json, "errors");
@@ -146,7 +145,7 @@ void outcome_write_run(const struct outcome *run, struct json *json, const char 
   write_error(json, run);
   write_reasons(json, run);
   run_json_write(json, "counterexample", run->replayed, &run->result->error.trail,
-                 key == NULL ? RUN_JSON_WHOLE : RUN_JSON_PAGE, run->budget);
+                 RUN_JSON_WHOLE, run->budget);
   json_close_object(json);
 }
 

@@ -604,6 +604,8 @@ void outcome_print_sentence(const struct outcome *run, FILE *out) {
   outcome_print_caveats(run, out);
 }
 
+static const char deadlock_remark[] = " (deadlock)";
+
 const char *outcome_remark(const struct outcome *run) {
   const struct why *why = run->why;
   if (run->verdict != OUTCOME_VIOLATED || run->result == NULL ||
@@ -611,8 +613,20 @@ const char *outcome_remark(const struct outcome *run) {
     return "";
   if (why == NULL ? run->result->error.kind == SEARCH_INVALID_END
                   : why->is_deadlock || why->cycle.is_deadlock)
-    return OUTCOME_DEADLOCK;
+    return deadlock_remark;
   return why != NULL && why->lacks_channel ? " (the channel is not initialised)" : "";
+}
+
+/* Only the counterexample that is shown has been analysed. */
+const char *outcome_claim_remark(const struct outcome *run, const struct outcome_claim *c) {
+  return c->is_shown                      ? outcome_remark(run)
+         : c->error == SEARCH_INVALID_END ? deadlock_remark
+                                          : "";
+}
+
+void outcome_print_message(const struct outcome *run, FILE *out) {
+  outcome_print_sentence(run, out);
+  fputs(outcome_remark(run), out);
 }
 
 const char *outcome_verdict_name(enum outcome_verdict verdict) {
@@ -628,6 +642,6 @@ void outcome_print_word(enum outcome_verdict verdict, FILE *out, bool color) {
 
 void outcome_print_verdict(const struct outcome *run, FILE *out, bool color) {
   outcome_print_word(run->verdict, out, color);
-  outcome_print_sentence(run, out);
-  fprintf(out, "%s\n", outcome_remark(run));
+  outcome_print_message(run, out);
+  fputc('\n', out);
 }

@@ -14,7 +14,6 @@
 struct writer {
   struct json *json;
   const struct ts *ts;
-  enum run_json_form form;
   struct inside *inside; /* may be NULL */
   struct details *details;
   uint64_t n_wraps;      /* in the whole run */
@@ -26,13 +25,9 @@ struct writer {
 
 /* ---- parts of a step ---- */
 
-/* Unless the run is for the page, the places that share a slot are one value, since scripts
- * depend on its name. */
 static bool read_value(const struct writer *w, struct value_cursor at, const uint8_t *state,
                        struct value *value) {
-  return w->form == RUN_JSON_PAGE
-             ? value_read_at(w->ts->shape, at, state, value) && !value->variable->is_internal
-             : at.place == 0 && value_read(w->ts->shape, at.slot, state, value);
+  return value_read_at(w->ts->shape, at, state, value) && !value->variable->is_internal;
 }
 
 /* True for an empty channel, and for a 0 that has no name. Of a value that the model prints
@@ -47,7 +42,7 @@ static bool is_zero(const struct value *v) {
   return v->number == 0 && (of->values == NULL || of->n_values == 0 || of->values[0] == NULL);
 }
 
-/* The page hides zeros, and has its own words for a process that has ended. */
+/* A reader may hide zeros, and use its own words for a process that has ended. */
 static void write_mark(struct json *json, const char *key, const struct value *v) {
   if (v->has_ended || is_zero(v))
     json_put_string(json, key, v->has_ended ? "ended" : "zero");
@@ -95,7 +90,7 @@ static void write_changes(struct writer *w, const uint8_t *after) {
     json_put_string(json, "name", value_name(any).at);
     json_put_string(json, "from", was ? value_text(&old).at : NULL);
     json_put_string(json, "to", is_now ? value_text(&new).at : NULL);
-    if (w->form == RUN_JSON_PAGE && is_now)
+    if (is_now)
       write_mark(json, "mark", &new);
     json_close_object(json);
   }
@@ -123,13 +118,9 @@ static void write_move(struct writer *w, const struct ts_edge *edge, const struc
   steps_write_position(json, &m->position);
   json_put_string(json, "from", m->from);
   json_put_string(json, "to", m->to);
-  json_put_string(json, "statement",
-                  w->form == RUN_JSON_PAGE ? details_statement(w->details, edge, inner, m)
-                                           : steps_stable_statement(w->ts->shape, m));
-  if (w->form == RUN_JSON_PAGE) {
-    json_put_bool(json, "shown", w->details->rank[inner] == DETAILS_SHOWN);
-    steps_write_calls(json, m->call);
-  }
+  json_put_string(json, "statement", details_statement(w->details, edge, inner, m));
+  json_put_bool(json, "shown", w->details->rank[inner] == DETAILS_SHOWN);
+  steps_write_calls(json, m->call);
   json_open_array(json, "messages", true);
   for (struct inside_note note = {0}; is_first && inside_next(w->inside, inner, &note);)
     write_note(w, &note);
@@ -137,18 +128,15 @@ static void write_move(struct writer *w, const struct ts_edge *edge, const struc
   json_close_object(json);
 }
 
-/* The page also gets the later statements that the text shows, and no implicit ones. */
+/* Lists the first statements that are not implicit, and the later ones that the text shows. */
 static void write_moves(struct writer *w, const struct ts_edge *edge) {
   const struct ts_shape *shape = w->ts->shape;
   const struct details *d = w->details;
-  const bool is_page = w->form == RUN_JSON_PAGE;
-  if (is_page)
-    json_put_unsigned(w->json, "left_out", details_abridge(w->details, w->inside, false));
+  json_put_unsigned(w->json, "left_out", details_abridge(w->details, w->inside, false));
   json_open_array(w->json, "moves", false);
   for (uint32_t i = 0; i < d->n_steps; i++) {
-    const bool is_listed =
-        d->rank[i] == DETAILS_SHOWN ||
-        (i < d->n_listed && !(is_page && steps_is_implicit(shape, d->action[i])));
+    const bool is_listed = d->rank[i] == DETAILS_SHOWN ||
+                           (i < d->n_listed && !steps_is_implicit(shape, d->action[i]));
     for (uint32_t m = 0; is_listed && m < shape->action[d->action[i]].n_movers; m++)
       write_move(w, edge, &shape->action[d->action[i]].mover[m], i, m == 0);
   }
@@ -169,7 +157,7 @@ static void write_fault(struct writer *w, const struct ts_edge *edge) {
   const struct ts_shape *shape = w->ts->shape;
   const bool is_ok = edge->kind == TS_FINE || edge->fault >= shape->n_faults;
   json_put_string(w->json, "fault", is_ok ? NULL : shape->fault[edge->fault].message);
-  if (w->form == RUN_JSON_PAGE && !is_ok)
+  if (!is_ok)
     steps_write_position(w->json, &shape->fault[edge->fault].position);
   const struct ts_mover *culprit = details_culprit(w->details, edge);
   steps_write_calls(w->json, culprit == NULL ? NULL : culprit->call);
@@ -187,9 +175,7 @@ static void write_propositions(struct writer *w) {
     return;
   json_open_array(w->json, "propositions", true);
   for (uint32_t i = 0; i < propositions_count(w->ts); i++)
-    json_put_string(w->json, NULL,
-                    w->form == RUN_JSON_PAGE ? propositions_label(w->ts, i)
-                                             : propositions_text(w->ts, i));
+    json_put_string(w->json, NULL, propositions_label(w->ts, i));
   json_close_array(w->json);
 }
 
@@ -201,13 +187,11 @@ static void write_step(struct writer *w, const struct search_walk *walk) {
   char text[VALUE_TEXT] = "";
   json_open_object(w->json, NULL, false);
   json_put_unsigned(w->json, "step", walk->n);
-  if (w->form == RUN_JSON_PAGE)
-    json_put_bool(w->json, "folded", details_folds(w->details, walk));
+  json_put_bool(w->json, "folded", details_folds(w->details, walk));
   wording_event(w->ts->shape, edge->event, w->previous, text, sizeof text);
   json_put_string(w->json, "text", *text == '\0' ? NULL : text);
   write_moves(w, edge);
-  if (w->form == RUN_JSON_PAGE)
-    write_output(w);
+  write_output(w);
   details_write_wraps(w->details, w->json, "wraps");
   details_write_marks(w->details, w->json);
   write_changes(w, edge->kind == TS_MODEL_ERROR ? w->previous : state);
@@ -234,8 +218,7 @@ static void write_walked(struct writer *w, const struct search_walk *walk) {
     w->n_unsearched++;
   if (walk->edge == NULL) {
     write_state(w, "initial", walk->state, write_text);
-    if (w->form == RUN_JSON_PAGE)
-      write_state(w, "initial_marks", walk->state, write_mark);
+    write_state(w, "initial_marks", walk->state, write_mark);
     write_custom_state(w->json, "initial_state", w->ts->shape, walk->state);
     details_write_wraps(w->details, w->json, "initial_wraps");
     write_propositions(w);
@@ -272,10 +255,10 @@ static void write_run(struct writer *w, const struct search_trail *trail,
 }
 
 void run_json_write(struct json *json, const char *key, const struct ts *ts,
-                    const struct search_trail *trail, enum run_json_form form,
+                    const struct search_trail *trail, uint32_t max_steps,
                     struct budget *budget) {
   const size_t bytes = ts_stride(ts->shape) + 8u;
-  struct writer w = {.json = json, .ts = ts, .form = form};
+  struct writer w = {.json = json, .ts = ts};
   struct inside inside = {0};
   w.details = details_open(ts, budget);
   w.previous = w.details == NULL ? NULL : budget_alloc(budget, BUDGET_OTHER, bytes);
@@ -284,9 +267,9 @@ void run_json_write(struct json *json, const char *key, const struct ts *ts,
     json_put_null(json, key);
     return;
   }
-  if (form == RUN_JSON_SHORT && trail->n_events > RUN_JSON_MAX_STEPS) {
-    w.skip_from = RUN_JSON_MAX_STEPS / 2 + 1;
-    w.skip_to = trail->n_events - RUN_JSON_MAX_STEPS / 2 + 1;
+  if (trail->n_events > max_steps) {
+    w.skip_from = max_steps / 2 + 1;
+    w.skip_to = trail->n_events - max_steps / 2 + 1;
   }
   if (ts_notes(ts->shape)->n_statements > 0 && inside_open(&inside, ts, budget))
     w.inside = &inside;

@@ -11,16 +11,12 @@
 #include "search/search.h"
 #include "ts/ts.h"
 
-#define RUN_JSON_MAX_STEPS 10000u
+#define RUN_JSON_MAX_STEPS 10000u /* in the JSON of a check */
+#define RUN_JSON_WHOLE     UINT32_MAX
 
-enum run_json_form {
-  RUN_JSON_SHORT, /* a run with more than RUN_JSON_MAX_STEPS loses its middle */
-  RUN_JSON_WHOLE,
-  RUN_JSON_PAGE /* whole, and with the places of a net one by one */
-};
-
-/* Replays the trail and writes the run under `key`, or null if the budget is exhausted. */
+/* Replays the trail and writes the run under `key`, or null if the budget is exhausted. A run
+ * with more than `max_steps` loses its middle. */
 void run_json_write(struct json *, const char *key, const struct ts *,
-                    const struct search_trail *, enum run_json_form, struct budget *);
+                    const struct search_trail *, uint32_t max_steps, struct budget *);
 
 #endif

@@ -160,8 +160,7 @@ static void label_action(const struct ts_shape *shape, const struct ts_action *a
     char one[600];
     if (used + 1 >= size)
       return;
-    const char *statement = how->is_stable ? steps_stable_statement(shape, mover)
-                                           : steps_statement_in(shape, how->edge, mover);
+    const char *statement = steps_statement_in(shape, how->edge, mover);
     if (how->statements && *statement != '\0')
       snprintf(one, sizeof one, "%s", statement);
     else

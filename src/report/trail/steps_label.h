@@ -13,12 +13,12 @@
 /* The name of the moving process; "" if there is none. */
 const char *steps_mover(const struct ts_shape *, const struct ts_mover *);
 
-/* The text of the mover's statement, or "the process ends". */
+/* The text of the mover's statement, or "has ended". */
 const char *steps_statement(const struct ts_shape *, const struct ts_mover *);
 /* The same within an event, which may be a model error of the claim. */
 const char *steps_statement_in(const struct ts_shape *, const struct ts_edge *,
                                const struct ts_mover *);
-/* The same for trail files, JSON and other output for programs, whose words never change. */
+/* The same for trail files, whose words never change. */
 const char *steps_stable_statement(const struct ts_shape *, const struct ts_mover *);
 
 /* For a mover that counts in a select, the one that ends the select, and has its text; else the
@@ -63,7 +63,6 @@ struct steps_label_options {
   struct inside *inside;      /* finds the steps inside an event, or NULL */
   uint32_t length;            /* the length of the source state */
   bool statements;            /* omit locations, which the graph's nodes already show */
-  bool is_stable;             /* uses steps_stable_statement() */
   const struct ts_edge *edge; /* the event's edge; may be NULL if the event has a successor */
 };
 

@@ -319,7 +319,6 @@ void waiters_write_json(const struct ts_waiters *waiters, struct json *json, con
       json_open_object(json, NULL, true);
       json_put_string(json, "statement", w->blocked[k].statement);
       write_position(json, &w->blocked[k].position);
-      json_put_string(json, "needs", w->blocked[k].reason);
       json_put_string(json, "because", w->blocked[k].sentence);
       steps_write_calls(json, w->blocked[k].call);
       json_close_object(json);

@@ -99,10 +99,8 @@ static void explain_values(struct analysis *f, const struct search_error *error,
                                    f->before_length};
   if (why->is_of_claim || (error->kind == SEARCH_MODEL_ERROR && error->in_last_event))
     why->values = bad_step_find(&end, f->arena, &f->reads, &why->step);
-  if (why->step.is_found) {
-    why->named_values = why->values;
+  if (why->step.is_found)
     return;
-  }
   if (error->in_last_event && details_blames_claim(f->ts->shape, error->index)) {
     request.is_claim = true;
     ts_explain_reads(f->ts, TS_NONE, f->before, f->arena, &f->reads);
@@ -114,7 +112,8 @@ static void explain_values(struct analysis *f, const struct search_error *error,
     why->values = ts_explain_property(f->ts, i, f->last, f->arena);
     ts_explain_reads(f->ts, i, f->last, f->arena, &f->reads);
   }
-  why->named_values = f->reads.values != NULL ? f->reads.values : why->values;
+  if (f->reads.values != NULL)
+    why->values = f->reads.values;
   why->writers = writers_find(&request, f->arena);
 }
 
@@ -334,8 +333,8 @@ void why_print_cause(const struct why *why, const struct steps *steps) {
   if (why == NULL)
     return;
   print_formula(why, steps);
-  if (why->named_values != NULL)
-    fprintf(steps->out, "%*swhere %s\n", steps_note_indent(steps), "", why->named_values);
+  if (why->values != NULL)
+    fprintf(steps->out, "%*swhere %s\n", steps_note_indent(steps), "", why->values);
   bad_step_print(&why->step, steps);
   print_reordering(why, steps);
   writers_print(&why->writers, steps);

@@ -21,10 +21,9 @@ struct why {
   bool is_stuck;             /* the error is a deadlock or an invalid end state */
   struct ts_waiters waiters; /* with is_stuck: what each process waits for */
   struct waiters_removed removed;
-  const char *values;       /* the values that caused a failure, or NULL */
-  const char *named_values; /* `values` for people, and the values of a claim's propositions */
-  struct writers writers;   /* the steps that last wrote `values` */
-  const char *failing;      /* the values for which a formula fails on a lasso, or NULL */
+  const char *values;     /* those that caused a failure or that a claim reads, or NULL */
+  struct writers writers; /* the steps that last wrote `values` */
+  const char *failing;    /* the values for which a formula fails on a lasso, or NULL */
   struct bad_step step;
   struct cycle cycle;
   struct reordering reordering;

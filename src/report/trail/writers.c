@@ -225,8 +225,7 @@ void writers_write_json(const struct writers *list, struct json *json) {
     json_put_unsigned(json, "step", list->at[i].step);
     json_put_bool(json, "only_changes", list->at[i].only_changes);
     json_put_string(json, "process", m == NULL ? NULL : steps_mover(list->shape, m));
-    json_put_string(json, "statement",
-                    m == NULL ? NULL : steps_stable_statement(list->shape, m));
+    json_put_string(json, "statement", m == NULL ? NULL : steps_statement(list->shape, m));
     const struct ts_position nowhere = {0};
     steps_write_position(json, m == NULL ? &nowhere : &m->position);
     json_close_object(json);

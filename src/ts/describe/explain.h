@@ -15,10 +15,8 @@
 /* A statement that is not executable in the state. */
 struct ts_blocked {
   const char *statement; /* on one line; "" if it is not worth showing */
-  /* What it needs, in the fixed wording of JSON: "fork[right] == 0, is 1". "" if unknown. */
-  const char *reason;
-  const char *sentence; /* `reason` for people: "c is empty". "" if unknown */
-  bool is_mismatch;     /* a receive that cannot take the first message of a buffer */
+  const char *sentence;  /* why it is blocked: "c is empty". "" if unknown */
+  bool is_mismatch;      /* a receive that cannot take the first message of a buffer */
   bool is_guard; /* the sentence is about a condition, so it needs no statement beside it */
   struct ts_position position;
   const struct ts_call *call;

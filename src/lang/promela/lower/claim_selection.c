@@ -14,7 +14,8 @@
  * Spin numbers only the unnamed formulas: ltl_0, ltl_1 and so on, and so does Cairn. Older
  * trails and checkpoints are read under revision 0 of Cairn's Promela rules
  * (tests/compat/README.md), which names a formula by its position among all formulas.
- * Otherwise that name is an alias, which selects the formula too, unless another claim has it.
+ * A later checkpoint may hold such a name in its --claim. There it is an alias, which selects
+ * the formula too, unless another claim has it.
  */
 
 /* Whether a never claim or an explicitly named formula has this name. */
@@ -32,7 +33,7 @@ static bool is_declared(const struct promela_model *m, const char *name) {
 /* Gives the unnamed formulas their final names and aliases. The parser has named each
  * unnamed formula by its position. The last loop drops the aliases ltl_0 to ltl_(next - 1),
  * which the new numbering has used up. */
-static void lower_name_formulas(struct promela_lower *l) {
+static void lower_name_formulas(struct promela_lower *l, bool has_aliases) {
   const struct promela_model *m = l->model;
   uint32_t next = 0;
   for (uint32_t i = 0; i < m->formulas.n; i++) {
@@ -45,7 +46,7 @@ static void lower_name_formulas(struct promela_lower *l) {
     while (is_declared(m, name));
     const bool differs = strcmp(name, f->name) != 0 && !l->ir.legacy.keeps_formula_numbers;
     if (lower_record_revision(l, IR_REVISION_1, differs)) {
-      f->alias = is_declared(m, f->name) ? NULL : f->name;
+      f->alias = has_aliases && !is_declared(m, f->name) ? f->name : NULL;
       f->name = name;
     }
   }
@@ -230,7 +231,7 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
   struct claim claim;
   const char *why;
   bool reads_labels = o->acceptance;
-  lower_name_formulas(l);
+  lower_name_formulas(l, o->is_tolerant && !o->is_plain);
   l->in_claim = true;
   l->in_omitted_claim = o->omits_claims;
   for (uint32_t i = 0; i < model->formulas.n; i++) {
