@@ -29,6 +29,11 @@ is_browser = host_machine.system() == 'emscripten'
 # libtcc of Debian has no pkg-config file. It needs memory that is writable and executable, which macOS on Arm refuses.
 tcc = cc.find_library('tcc', has_headers: 'libtcc.h', required: get_option('tcc').disable_auto_if(is_macos))
 none = dependency('', required: false)
+# Version 0.9.28 has another interface, which lacks this name.
+if tcc.found() and not cc.has_header_symbol('libtcc.h', 'TCC_RELOCATE_AUTO', required: get_option('tcc').enabled())
+  warning('libtcc is not used, because it is not version 0.9.27. Models will be compiled by the system\'s compiler.')
+  tcc = none
+endif
 xxhash = is_browser ? none : dependency('libxxhash')
 gmp = is_browser ? none : dependency('gmp')
 jansson = is_browser ? none : dependency('jansson', version: '>=2.14')

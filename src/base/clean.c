@@ -1,6 +1,7 @@
 /* clean.c - byte order marks, UTF-16, line ends and look-alike characters. See clean.h. */
 #include "base/clean.h"
 
+#include <errno.h>
 #include <iconv.h>
 #include <string.h>
 #include <strings.h>
@@ -9,37 +10,33 @@ static bool begins(const struct clean_text *t, const char *bytes, size_t n) {
   return t->length >= n && memcmp(t->at, bytes, n) == 0;
 }
 
-const char *clean_encoding(const struct clean_text *t) {
-  const unsigned char *b = (const unsigned char *)t->at;
-  if (begins(t, "\xFF\xFE\0\0", 4))
-    return "UTF-32LE";
-  if (begins(t, "\0\0\xFE\xFF", 4))
-    return "UTF-32BE";
-  if (begins(t, "\xFF\xFE", 2) ||
-      (t->length >= 4 && b[0] != 0 && b[0] < 0x7F && b[1] == 0 && b[2] != 0 && b[3] == 0))
-    return "UTF-16LE";
-  if (begins(t, "\xFE\xFF", 2) ||
-      (t->length >= 4 && b[0] == 0 && b[1] != 0 && b[1] < 0x7F && b[2] == 0 && b[3] != 0))
-    return "UTF-16BE";
-  return NULL;
+const char *clean_encoding(const struct clean_text *t, const char **encoding) {
+  const char *b = t->at;
+  *encoding = begins(t, "\xFF\xFE\0\0", 4)   ? "UTF-32LE"
+              : begins(t, "\0\0\xFE\xFF", 4) ? "UTF-32BE"
+              : begins(t, "\xFF\xFE", 2)     ? "UTF-16LE"
+              : begins(t, "\xFE\xFF", 2)     ? "UTF-16BE"
+                                             : NULL;
+  if (t->length < 4 || !b[0] == !b[1] || !b[0] != !b[2] || !b[1] != !b[3])
+    return NULL;
+  return "every second byte is zero, as in UTF-16 without a byte order mark: save it as UTF-8";
 }
 
-const char *clean_misencoded(struct arena *arena, const char *encoding) {
-  return arena_printf(arena, "it begins like %s, but is not: save it as UTF-8", encoding);
-}
-
-/* Converts the text to UTF-8, in which two bytes of UTF-16 become at most three. */
-static bool convert(struct arena *arena, struct clean_text *t, const char *encoding) {
-  const size_t capacity = t->length / 2 * 3;
-  char *in = t->at, *const made = arena_alloc(arena, capacity + 2), *out = made;
-  size_t in_left = t->length, out_left = capacity;
+const char *clean_decode(struct arena *arena, const char *encoding, struct clean_text *in,
+                         bool is_last, struct clean_text *out) {
+  const size_t capacity = CLEAN_DECODED_BYTES(in->length);
+  size_t room = capacity;
+  char *to = out->at;
   iconv_t converter = iconv_open("UTF-8", encoding);
   if ((intptr_t)converter == -1)
-    return false;
-  const bool ok = iconv(converter, &in, &in_left, &out, &out_left) != (size_t)-1;
+    return arena_printf(arena, "this system cannot convert %s: save it as UTF-8", encoding);
+  const bool fine = iconv(converter, &in->at, &in->length, &to, &room) != (size_t)-1 ||
+                    (errno == EINVAL && !is_last);
   iconv_close(converter);
-  *t = (struct clean_text){made, capacity - out_left};
-  return ok;
+  out->length = capacity - room;
+  return fine
+             ? NULL
+             : arena_printf(arena, "it begins like %s, but is not: save it as UTF-8", encoding);
 }
 
 static void cut(struct clean_text *t, char *at, size_t n) {
@@ -81,11 +78,16 @@ static void normalise_lines(struct clean_text *t) {
 }
 
 const char *clean_text(struct arena *arena, struct clean_text *t, bool *changed) {
-  const char *encoding = clean_encoding(t);
+  const char *encoding, *why = clean_encoding(t, &encoding);
   const size_t length = t->length;
   const bool had_newline = length == 0 || t->at[length - 1] == '\n';
-  if (encoding != NULL && !convert(arena, t, encoding))
-    return clean_misencoded(arena, encoding);
+  if (encoding != NULL) {
+    struct clean_text in = *t;
+    t->at = arena_alloc(arena, CLEAN_DECODED_BYTES(length) + 2);
+    why = clean_decode(arena, encoding, &in, true, t);
+  }
+  if (why != NULL)
+    return why;
   if (memchr(t->at, '\0', t->length) == NULL) {
     if (begins(t, "\xEF\xBB\xBF", 3))
       cut(t, t->at, 3);

@@ -19,11 +19,16 @@ struct clean_text {
  * NULL. */
 const char *clean_text(struct arena *, struct clean_text *, bool *changed);
 
-/* Detects the encoding by the byte order mark, or by the zero bytes of two ASCII characters.
- * NULL means UTF-8. */
-const char *clean_encoding(const struct clean_text *);
-/* The message for a text that cannot be converted from that encoding. */
-const char *clean_misencoded(struct arena *, const char *encoding);
+/* Sets the encoding that the byte order mark names, or NULL for UTF-8. Returns why the text
+ * cannot be read, or NULL. */
+const char *clean_encoding(const struct clean_text *, const char **encoding);
+
+/* Two bytes of UTF-16 become at most three of UTF-8. */
+#define CLEAN_DECODED_BYTES(n) ((n) / 2 * 3)
+/* Converts `in` to UTF-8 at out->at, which has room for that. Unless this is the last part of a
+ * text, an incomplete character at its end remains in `in`. Returns why it failed, or NULL. */
+const char *clean_decode(struct arena *, const char *encoding, struct clean_text *in,
+                         bool is_last, struct clean_text *out);
 
 /* If the bytes hold a character that is invisible or looks like an ASCII one, returns a
  * sentence that names the first and says what to write instead. Otherwise NULL. */

@@ -44,14 +44,10 @@ const char *disk_error_text(const struct disk *d) {
                                      : strerror(d->error);
 }
 
-/* Where a file must have a name at first, it has that only for a moment. */
+/* The file has a name only for a moment. */
 static bool create_file(struct disk_file *f) {
   struct disk *d = f->disk;
   char path[PATH_MAX];
-  f->fd = system_unnamed_file(d->folder);
-  f->is_open = f->fd >= 0;
-  if (f->is_open)
-    return true;
   if (snprintf(path, sizeof path, "%s/cairn-XXXXXX", d->folder) >= (int)sizeof path)
     return fail(d, ENAMETOOLONG);
   f->fd = mkostemp(path, O_CLOEXEC);

@@ -9,7 +9,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <iconv.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -87,21 +86,18 @@ struct reader {
   void *context;
   const char *why;
   const char *encoding; /* NULL: UTF-8 */
-  iconv_t converter;
   struct text line;
   uint32_t n_lines;
   uint64_t n_crs; /* trailing CRs; the first has ended a line */
   bool has_ended;
   size_t n_bytes; /* the bytes in `block` */
-  char block[BLOCK_BYTES], converted[BLOCK_BYTES / 2 * 3];
+  char block[BLOCK_BYTES], converted[CLEAN_DECODED_BYTES(BLOCK_BYTES)];
 };
 
 static void close_reader(void *reader) {
   struct reader *r = reader;
   input_close(&r->input);
   text_free(&r->line);
-  if (r->encoding != NULL && (intptr_t)r->converter != -1)
-    iconv_close(r->converter);
 }
 
 static void await_block(const struct reader *r) {
@@ -182,21 +178,14 @@ static bool split(struct reader *r, const char *at, const char *end) {
 
 /* Leaves an incomplete character in the block. */
 static bool decode(struct reader *r) {
-  char *in = r->block, *out = r->converted;
-  size_t room = sizeof r->converted;
-  if (r->encoding == NULL) {
-    const char *end = in + r->n_bytes;
-    r->n_bytes = 0;
-    return split(r, in, end);
-  }
-  if ((intptr_t)r->converter == -1 ||
-      (iconv(r->converter, &in, &r->n_bytes, &out, &room) == (size_t)-1 &&
-       (errno != EINVAL || r->has_ended))) {
-    r->why = clean_misencoded(r->arena, r->encoding);
-    return false;
-  }
-  memmove(r->block, in, r->n_bytes);
-  return split(r, r->converted, out);
+  struct clean_text in = {r->block, r->n_bytes}, out = {r->converted, 0};
+  r->n_bytes = 0;
+  if (r->encoding == NULL)
+    return split(r, in.at, in.at + in.length);
+  r->why = clean_decode(r->arena, r->encoding, &in, r->has_ended, &out);
+  r->n_bytes = in.length;
+  memmove(r->block, in.at, in.length);
+  return r->why == NULL && split(r, out.at, out.at + out.length);
 }
 
 const char *input_each_line(struct arena *arena, const char *path,
@@ -212,12 +201,9 @@ const char *input_each_line(struct arena *arena, const char *path,
   if (r->why != NULL || !fill(r))
     return r->why;
   r->why = why_compressed(r);
-  if (r->why != NULL)
-    return r->why;
-  r->encoding = clean_encoding(&(struct clean_text){r->block, r->n_bytes});
-  if (r->encoding != NULL)
-    r->converter = iconv_open("UTF-8", r->encoding);
-  bool fine = decode(r);
+  if (r->why == NULL)
+    r->why = clean_encoding(&(struct clean_text){r->block, r->n_bytes}, &r->encoding);
+  bool fine = r->why == NULL && decode(r);
   while (fine && !r->has_ended)
     fine = fill(r) && decode(r);
   if (fine && r->line.length > 0)

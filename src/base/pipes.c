@@ -8,7 +8,6 @@
 
 #include "base/clock.h"
 #include "base/disk.h"
-#include "base/system/system.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -29,15 +28,14 @@ static struct {
 } copies;
 
 static const char no_copy[] =
-    "it is a pipe that several checks read, and no copy could be kept: name a file";
+    "it is a pipe that several checks read, and no copy could be kept: name a file, "
+    "or set TMPDIR to a folder with free space";
 
 void pipes_keep_copies(void) {
   struct disk disk = {.folder = disk_default_folder()};
   struct disk_file on_disk = {.disk = &disk};
   copies.owner = getpid();
-  copies.file = system_memory_file();
-  if (copies.file < 0 && disk_extend(&on_disk, 0))
-    copies.file = on_disk.fd;
+  copies.file = disk_extend(&on_disk, 0) ? on_disk.fd : -1;
   const int moved = fcntl(copies.file, F_DUPFD_CLOEXEC, LOWEST_DESCRIPTOR);
   if (moved >= 0) {
     close(copies.file);

@@ -10,6 +10,7 @@
  */
 #include "base/sink.h"
 
+#include "base/file.h"
 #include "base/input.h"
 #include "base/staged.h"
 
@@ -123,43 +124,23 @@ static void begin(struct sink *sink, const char *path, enum direction direction)
 }
 
 static void write_all(struct sink *sink, const void *bytes, size_t n) {
-  const uint8_t *at = bytes;
-  if (sink->stream != NULL) {
-    if (fwrite(bytes, 1, n, sink->stream) < n)
-      fail(sink, "%.300s cannot be written: %s", sink->path, strerror(errno));
-    return;
-  }
-  while (n > 0 && !sink->failed) {
-    ssize_t written = write(sink->staged.file, at, n);
-    if (written < 0 && errno != EINTR)
-      fail(sink, "%.300s cannot be written: %s", sink->path, strerror(errno));
-    if (written <= 0)
-      continue;
-    at += written;
-    n -= (size_t)written;
-    sink->done += (uint64_t)written;
-  }
+  if (sink->stream != NULL ? fwrite(bytes, 1, n, sink->stream) < n
+                           : !sink->failed && !file_write(sink->staged.file, bytes, n))
+    fail(sink, "%.300s cannot be written: %s", sink->path, strerror(errno));
+  sink->done += sink->stream == NULL && !sink->failed ? n : 0;
 }
 
 /* Fewer bytes only at the end of the file. */
 static size_t read_all(struct sink *sink, void *bytes, size_t n) {
-  uint8_t *at = bytes;
-  size_t left = n;
   if (sink->stream != NULL)
     return fread(bytes, 1, n, sink->stream);
-  while (left > 0 && !sink->failed) {
-    ssize_t got = read(sink->file, at, left);
-    if (got < 0 && errno != EINTR)
-      fail(sink, "%.300s cannot be read: %s", sink->path, strerror(errno));
-    if (got == 0)
-      break;
-    if (got < 0)
-      continue;
-    at += got;
-    left -= (size_t)got;
-    sink->done += (uint64_t)got;
+  const int64_t got = sink->failed ? 0 : file_read_bytes(sink->file, bytes, n);
+  if (got < 0) {
+    fail(sink, "%.300s cannot be read: %s", sink->path, strerror(errno));
+    return 0;
   }
-  return n - left;
+  sink->done += (uint64_t)got;
+  return (size_t)got;
 }
 
 static uint64_t header_check(const struct header *header) {

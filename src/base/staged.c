@@ -1,8 +1,8 @@
 /* staged.c - a file that replaces its target atomically. See staged.h.
  *
- * Where the file system allows it, the file has no name while it is written, so a
- * killed process leaves nothing behind. It gets an unused name next to the target just before
- * the rename, or from the start on other file systems.
+ * The file has an unused, hidden name next to the target until it is renamed. mkstemp() would
+ * make it readable only by its owner, and the umask cannot be read without changing it for all
+ * threads.
  */
 #include "base/staged.h"
 
@@ -26,17 +26,6 @@ static char *sibling(const char *path, const char *name) {
   return asprintf(&result, "%.*s%s", (int)(source_base_name(path) - path), path, name) < 0
              ? NULL
              : result;
-}
-
-static int open_to_read(const char *path) {
-  return open(path, O_RDONLY | O_CLOEXEC);
-}
-
-static int open_folder(const char *path, int (*opener)(const char *)) {
-  char *folder = sibling(path, ".");
-  const int file = folder == NULL ? -1 : opener(folder);
-  free(folder);
-  return file;
 }
 
 /* Whether the path names a file descriptor of this process. */
@@ -74,24 +63,14 @@ int staged_descriptor(const char *path) {
   return file;
 }
 
-/* Gives the open file this name, or creates the file. Fails if the name is taken. */
-static bool take_name(struct staged *s, const char *name) {
-  if (s->file < 0) {
-    s->file = open(name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
-    return s->file >= 0;
-  }
-  char self[40];
-  snprintf(self, sizeof self, "%s/%d", system_descriptors, s->file);
-  return linkat(AT_FDCWD, self, AT_FDCWD, name, AT_SYMLINK_FOLLOW) == 0;
-}
-
-static bool take_unused_name(struct staged *s) {
+static bool create_temporary(struct staged *s) {
   for (int i = 0; i < MAX_NAMES; i++) {
     char name[NAME_MAX + 1];
     snprintf(name, sizeof name, ".%.200s.%ld-%d", source_base_name(s->target), (long)getpid(),
              i);
     char *path = sibling(s->target, name);
-    if (path != NULL && take_name(s, path)) {
+    s->file = path == NULL ? -1 : open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    if (s->file >= 0) {
       s->temporary = path;
       return true;
     }
@@ -119,8 +98,7 @@ bool staged_open(struct staged *s, const char *path) {
   s->target = staged_resolve(path);
   if (s->target == NULL)
     return false;
-  s->file = open_folder(s->target, system_unnamed_file);
-  if (s->file < 0 && !take_unused_name(s)) {
+  if (!create_temporary(s)) {
     staged_drop(s);
     return false;
   }
@@ -130,14 +108,15 @@ bool staged_open(struct staged *s, const char *path) {
 }
 
 bool staged_commit(struct staged *s, bool durable) {
-  const bool done = (!durable || system_sync(s->file) == 0) &&
-                    (s->temporary != NULL || take_unused_name(s)) &&
-                    rename(s->temporary, s->target) == 0;
+  const bool done =
+      (!durable || system_sync(s->file) == 0) && rename(s->temporary, s->target) == 0;
   if (done) {
     free(s->temporary);
     s->temporary = NULL;
   }
-  const int folder = done && durable ? open_folder(s->target, open_to_read) : -1;
+  char *name = done && durable ? sibling(s->target, ".") : NULL;
+  const int folder = name == NULL ? -1 : open(name, O_RDONLY | O_CLOEXEC);
+  free(name);
   if (folder >= 0) {
     (void)fsync(folder);
     close(folder);

@@ -10,7 +10,7 @@
 
 struct staged {
   char *target;    /* with links resolved; NULL if nothing is staged */
-  char *temporary; /* NULL while the file has no name */
+  char *temporary; /* the name under which it is written */
   int file;        /* the descriptor to write to */
 };
 

@@ -6,10 +6,10 @@
 #include "base/terminal.h"
 
 #include "base/bits.h"
+#include "base/file.h"
 #include "base/utf8.h"
 
 #include <assert.h>
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/ioctl.h>
@@ -68,16 +68,7 @@ static void count(struct terminal_fold *fold, const char *text, size_t n) {
 static bool put(struct terminal_fold *fold, const char *text, size_t n) {
   if (fold->to < 0)
     count(fold, text, n);
-  while (n > 0 && fold->to >= 0) {
-    const ssize_t written = write(fold->to, text, n);
-    if (written < 0 && errno != EINTR)
-      return false;
-    if (written > 0) {
-      text += written;
-      n -= (size_t)written;
-    }
-  }
-  return true;
+  return fold->to < 0 || file_write(fold->to, text, n);
 }
 
 static bool put_blanks(struct terminal_fold *fold, uint32_t n) {

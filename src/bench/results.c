@@ -139,7 +139,7 @@ enum results_status results_append(const char *path, bool fresh, FILE **file) {
 
 enum { RESULTS_FORMAT = 1 }; /* of a line; its statistics have the format of a check's JSON */
 
-/* Writes everything but the statistics, which are already JSON text. */
+/* Opens the object, and writes everything but the statistics, which are already JSON text. */
 static void write_head(FILE *out, const struct results_line *l) {
   struct json json;
   char fingerprint[20], date[32] = "";
@@ -163,7 +163,6 @@ static void write_head(FILE *out, const struct results_line *l) {
   json_put_unsigned(&json, "peak", l->launch.peak);
   json_put_real(&json, "load", l->load);
   json_put_string(&json, "message", l->message);
-  json_close_object(&json);
 }
 
 /* Copies JSON onto one line, dropping the spaces and newlines outside strings. */
@@ -180,18 +179,7 @@ static void write_flat(FILE *out, const char *json) {
 }
 
 bool results_write(FILE *file, const struct results_line *l) {
-  char *head = NULL;
-  size_t length = 0;
-  FILE *out = open_memstream(&head, &length);
-  if (out == NULL)
-    return false;
-  write_head(out, l);
-  if (fclose(out) != 0 || length == 0) {
-    free(head);
-    return false;
-  }
-  fwrite(head, 1, length - 1, file); /* without the closing brace */
-  free(head);
+  write_head(file, l);
   fputs(", \"figures\": ", file);
   write_flat(file, l->stats);
   fputs("}\n", file);

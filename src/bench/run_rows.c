@@ -10,13 +10,14 @@
 #include "bench/formula.h"
 #include "bench/plan.h"
 
+#include "base/capture.h"
 #include "base/clean.h"
 #include "base/exit_status.h"
+#include "base/file.h"
 #include "base/system/system.h"
 #include "driver/methods/methods.h"
 
 #include <errno.h>
-#include <ftw.h>
 #include <regex.h>
 #include <signal.h>
 #include <stddef.h>
@@ -39,7 +40,8 @@ struct worker {
   struct arena *arena; /* lasts for the whole job */
   const struct results *done;
   FILE *file;
-  char folder[256], program[4096];
+  struct text folder;
+  char program[4096];
   uint64_t program_hash;
   uint8_t *built; /* enum build_state, by row */
   uint64_t *fingerprint;
@@ -215,15 +217,14 @@ static bool extract_stat(const struct plan_row *row, const struct suite_line *li
  * caller frees. NULL or empty if the file cannot be read. */
 static char *run_output_stats(const struct suite *suite, const struct plan_row *row,
                               const char *path) {
-  size_t length, size = 0;
-  char *text = run_output_read(path, &length), *json = NULL;
-  FILE *out = open_memstream(&json, &size);
-  if (out == NULL || text == NULL) {
+  size_t length;
+  char *text = run_output_read(path, &length);
+  struct capture json = {0};
+  if (text == NULL || !capture_open(&json)) {
     free(text);
-    if (out != NULL)
-      fclose(out);
-    return json;
+    return NULL;
   }
+  FILE *out = json.out;
   const char *comma = "";
   fputc('{', out);
   for (uint32_t i = 0; i < suite->lines.n; i++) {
@@ -236,20 +237,7 @@ static char *run_output_stats(const struct suite *suite, const struct plan_row *
   }
   fputc('}', out);
   free(text);
-  fclose(out);
-  return json;
-}
-
-/* ---- files ---- */
-
-static int remove_entry(const char *path, const struct stat *info, int kind,
-                        struct FTW *where) {
-  (void)info, (void)kind, (void)where;
-  return remove(path);
-}
-
-static void remove_folder(const char *path) {
-  nftw(path, remove_entry, 16, FTW_DEPTH | FTW_PHYS);
+  return capture_close(&json);
 }
 
 /* ---- progress and messages ---- */
@@ -292,11 +280,11 @@ static void report_failure(struct worker *w, const char *what, const char *detai
 /* ---- one run ---- */
 
 struct paths { /* the files of one row */
-  char folder[320], out[352], err[352], json[352];
+  char folder[PATH_MAX], out[PATH_MAX + 8], err[PATH_MAX + 8], json[PATH_MAX + 8];
 };
 
 static void make_paths(const struct worker *w, const struct plan_row *row, struct paths *p) {
-  snprintf(p->folder, sizeof p->folder, "%s/%u", w->folder,
+  snprintf(p->folder, sizeof p->folder, "%s/%u", w->folder.at,
            (unsigned)(row - w->job->plan->rows.at));
   snprintf(p->out, sizeof p->out, "%s/.out", p->folder);
   snprintf(p->err, sizeof p->err, "%s/.err", p->folder);
@@ -511,16 +499,6 @@ static enum bench_status run_all(struct worker *w) {
   return w->failed ? BENCH_FAILED : BENCH_DONE;
 }
 
-static bool make_folder(struct worker *w) {
-  const char *base = getenv("TMPDIR");
-  int n = snprintf(w->folder, sizeof w->folder, "%s/cairn-bench.XXXXXX",
-                   base == NULL || *base == '\0' ? "/tmp" : base);
-  if (n > 0 && (size_t)n < sizeof w->folder && mkdtemp(w->folder) != NULL)
-    return true;
-  fprintf(stderr, "error: no temporary folder can be made: %s\n", strerror(errno));
-  return false;
-}
-
 /* Finds and hashes the running executable, which is the one to be measured. */
 static bool find_program(struct worker *w) {
   return system_own_path(w->program) && fingerprint_file(w->program, &w->program_hash);
@@ -552,15 +530,20 @@ static enum bench_status begin(struct worker *w) {
   }
   w->done = results_read(w->arena, path, false);
   enum bench_status end = BENCH_STOPPED;
+  text_init(&w->folder, w->job->budget, BUDGET_OTHER);
   if (w->done == NULL || !find_program(w)) {
     fprintf(stderr, "error: %s cannot be read: %s\n",
             w->done == NULL ? path : "the program's own file", strerror(errno));
-  } else if (make_folder(w)) {
+  } else if (!file_make_folder(&w->folder)) {
+    fprintf(stderr, "error: no temporary folder can be made: %s; set TMPDIR\n",
+            strerror(errno));
+  } else {
     take_fingerprints(w);
     end = run_all(w);
     clear_progress(w);
-    remove_folder(w->folder);
+    file_remove_folder(w->folder.at);
   }
+  text_free(&w->folder);
   fclose(w->file);
   return end;
 }

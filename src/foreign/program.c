@@ -5,9 +5,9 @@
  */
 #include "foreign/program.h"
 
-#include "native/compile/file.h"
 #include "native/compile/users.h"
 
+#include "base/file.h"
 #include "base/include.h"
 #include "foreign/header.h"
 

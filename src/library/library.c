@@ -41,9 +41,7 @@ static void free_run(struct cairn *c) {
   library_free_steps(c);
   driver_close(c->driver);
   c->driver = NULL;
-  if (c->messages != NULL)
-    fclose(c->messages);
-  c->messages = NULL;
+  capture_free(&c->messages);
   for (uint32_t i = 0; i < LIBRARY_TEXTS; i++) {
     free(c->output[i]);
     c->output[i] = NULL;
@@ -266,10 +264,9 @@ static bool run_check(struct cairn *c, const struct command_line *line) {
   c->option_buffer = line->option_buffer;
   target_parse_options(o, line->argc, line->argv,
                        line->option_buffer); /* the driver reports any error */
-  c->messages = open_memstream(&c->output[LIBRARY_MESSAGES], &c->message_bytes);
-  if (c->messages == NULL)
+  if (!capture_open(&c->messages))
     return false;
-  o->messages = c->messages;
+  o->messages = c->messages.out;
   o->model = c->given.language == NULL ? NULL : &c->given;
   c->driver = driver_run(&(struct driver_request){
       .options = o, .client = {.progress = show_progress, .context = c}});

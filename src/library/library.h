@@ -6,6 +6,8 @@
 #ifndef CAIRN_LIBRARY_LIBRARY_H
 #define CAIRN_LIBRARY_LIBRARY_H
 
+#include "base/capture.h"
+
 #include <cairn/cairn.h>
 
 #include "driver/driver.h"
@@ -15,7 +17,6 @@
 
 /* The texts that the library returns, each built on demand. */
 enum library_text {
-  LIBRARY_MESSAGES,
   LIBRARY_SENTENCE,
   LIBRARY_REPORT,
   LIBRARY_JSON,
@@ -42,10 +43,9 @@ struct cairn {
   struct options options;
   struct option_given *option_buffer;
   char **argv;
-  FILE *messages;              /* writes to output[LIBRARY_MESSAGES] */
+  struct capture messages;
   struct driver *driver;       /* may be NULL */
   char *output[LIBRARY_TEXTS]; /* NULL: not built yet */
-  size_t message_bytes;        /* the length of output[LIBRARY_MESSAGES] */
   struct library_steps *steps;
 };
 

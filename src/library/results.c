@@ -6,6 +6,8 @@
  */
 #include "library/library.h"
 
+#include "base/capture.h"
+
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,9 +17,9 @@ const char *cairn_error(struct cairn *c) {
 }
 
 const char *cairn_messages(struct cairn *c) {
-  if (c->messages != NULL)
-    fflush(c->messages);
-  const char *text = c->output[LIBRARY_MESSAGES];
+  if (c->messages.out != NULL)
+    fflush(c->messages.out);
+  const char *text = c->messages.text;
   return text == NULL ? "" : text;
 }
 
@@ -42,24 +44,16 @@ static const char *text_of(struct cairn *c, enum library_text kind,
                            void (*write)(struct cairn *, FILE *)) {
   if (c->output[kind] != NULL || c->driver == NULL)
     return c->output[kind];
-  size_t size = 0;
-  char *text = NULL;
-  FILE *out = open_memstream(&text, &size);
-  if (out == NULL) {
-    library_fail(c, "out of memory");
-    return NULL;
+  struct capture text;
+  if (capture_open(&text)) {
+    library_enter(c);
+    write(c, text.out);
+    library_leave(c);
   }
-  library_enter(c);
-  write(c, out);
-  library_leave(c);
-  const bool failed = ferror(out) != 0;
-  if (fclose(out) != 0 || failed) {
-    free(text);
+  c->output[kind] = capture_close(&text);
+  if (c->output[kind] == NULL)
     library_fail(c, "out of memory");
-    return NULL;
-  }
-  c->output[kind] = text;
-  return text;
+  return c->output[kind];
 }
 
 const char *cairn_sentence(struct cairn *c) {

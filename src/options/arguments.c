@@ -12,7 +12,10 @@
 #include "base/ascii.h"
 #include "base/diag.h"
 
+#include <errno.h>
+#include <math.h>
 #include <stddef.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* ---- the values of options ---- */
@@ -25,15 +28,19 @@
 
 /* Parses digits and sets *end after them. False if there are none or the number overflows. */
 static bool parse_digits(const char *text, uint64_t *number, const char **end) {
-  const char *c = text;
-  uint64_t value = 0;
-  for (; ascii_is_digit(*c); c++)
-    if (__builtin_mul_overflow(value, UINT64_C(10), &value) ||
-        __builtin_add_overflow(value, (uint64_t)(*c - '0'), &value))
-      return false;
-  *number = value;
-  *end = c;
-  return c != text;
+  char *after;
+  errno = 0;
+  *number = strtoull(text, &after, 10);
+  *end = after;
+  return ascii_is_digit(*text) && errno == 0;
+}
+
+/* Parses digits with an optional point, and returns what follows; NULL if that is not the form
+ * of the number. The locale is "C": the program sets no other, and the library selects it. */
+static const char *parse_decimal(const char *text, double *number) {
+  char *end;
+  *number = strtod(text, &end);
+  return end > text && end == text + strspn(text, "0123456789.") ? end : NULL;
 }
 
 /* If the option's argument is "N|auto", "auto" gives 0. */
@@ -56,27 +63,15 @@ static bool take_number(struct options *o, const struct option_entry *e, const c
  * letter). Decimals need a unit. Saturates at UINT64_MAX. */
 static bool parse_size(const char *text, uint64_t *size) {
   static const char units[] = "KMGT";
-  const char *end;
-  double part = 0, scale = 1;
-  if (!parse_digits(text, size, &end))
+  double number;
+  const char *end = ascii_is_digit(*text) ? parse_decimal(text, &number) : NULL;
+  if (end == NULL || end[-1] == '.')
     return false;
-  const bool has_point = *end == '.' && ascii_is_digit(end[1]);
-  if (has_point)
-    for (end++; ascii_is_digit(*end); end++)
-      part += (*end - '0') * (scale /= 10);
-  const char *unit = *end == '\0' ? NULL : strchr(units, *end & ~0x20);
-  if (*end == '\0')
-    return !has_point;
-  if (unit == NULL || *unit == '\0' || end[1] != '\0')
-    return false;
-  for (const char *u = units; u <= unit; u++) {
-    part *= 1024;
-    if (__builtin_mul_overflow(*size, UINT64_C(1024), size))
-      *size = UINT64_MAX;
-  }
-  if (__builtin_add_overflow(*size, (uint64_t)part, size))
-    *size = UINT64_MAX;
-  return true;
+  const char *unit = memchr(units, *end & ~0x20, strlen(units));
+  if (unit != NULL)
+    number = ldexp(number, 10 * (int)(unit - units + 1));
+  *size = number < 0x1p64 ? (uint64_t)number : UINT64_MAX;
+  return unit != NULL ? end[1] == '\0' : *end == '\0' && strchr(text, '.') == NULL;
 }
 
 static bool take_size(struct options *o, const struct option_entry *e, const char *text,
@@ -116,15 +111,9 @@ static bool take_method(struct options *o, const struct option_entry *e, const c
 /* Decimal seconds, as 10 or 0.5. */
 static bool take_seconds(struct options *o, const struct option_entry *e, const char *text,
                          struct option_value *value) {
-  double seconds = 0, unit = 1;
-  const char *c = text;
-  for (; ascii_is_digit(*c); c++)
-    seconds = seconds * 10 + (*c - '0');
-  bool any = c != text;
-  if (*c == '.')
-    for (c++; ascii_is_digit(*c); c++, any = true)
-      seconds += (*c - '0') * (unit /= 10);
-  if (!any || *c != '\0')
+  double seconds;
+  const char *end = parse_decimal(text, &seconds);
+  if (end == NULL || *end != '\0')
     return options_fail(o, "--%s needs seconds such as 60 or 0.5, not '%.60s'", e->name, text);
   if (!(seconds > (double)e->low) || seconds > (double)e->high)
     return options_fail(o, "--%s must be above 0 and at most 1000000000 seconds, not '%.30s'",

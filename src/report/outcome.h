@@ -16,6 +16,8 @@ struct diag;
 struct plan_report;
 struct why;
 
+#include "base/capture.h"
+
 #include <stdio.h>
 
 enum outcome_verdict {
@@ -310,14 +312,10 @@ void outcome_print_caveats(const struct outcome *, FILE *);
 /* What such a function prints. The caller frees it. NULL if memory has run out. */
 static inline char *outcome_text(const struct outcome *run,
                                  void (*print)(const struct outcome *, FILE *)) {
-  char *text = NULL;
-  size_t size = 0;
-  FILE *out = open_memstream(&text, &size);
-  if (out != NULL) {
-    print(run, out);
-    fclose(out);
-  }
-  return text;
+  struct capture text;
+  if (capture_open(&text))
+    print(run, text.out);
+  return capture_close(&text);
 }
 /* What the analysis of the counterexample adds to that sentence, such as " (deadlock)"; or "".
  * The sentences of the properties are made before that analysis, and so lack it too. */

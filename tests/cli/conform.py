@@ -115,8 +115,8 @@ def check_obstacles(t):
     def first(model, log):
         blocked = conform(t, model, log)["blocked"][0]
         return blocked["print"]["line"], blocked["process"], blocked["reason"]
-    assert first(LOCK, "enter 1\nenter 0\n") == (4, "P[0]", "!busy, with busy = 1")
-    assert first(LOCK, "enter 1\nsecond\n") == (5, "P[1]", "n > 1, is 1")
+    assert first(LOCK, "enter 1\nenter 0\n") == (4, "P[0]", "!busy is false: busy is 1")
+    assert first(LOCK, "enter 1\nsecond\n") == (5, "P[1]", "n > 1 is false: n is 1")
     assert first(LOCK, "second\n") == (5, None, None)
     assert first(one(r'printf("a\n"); x = 2; if :: x > 5 -> printf("b\n") :: else fi'), "a\nb\n")[2] == "x > 5, is 2"
 
@@ -307,6 +307,7 @@ def check_blocks_of_a_log(t):
     logs = json.loads(t.run("conform", "m.pml", *names, "--json", "-", status=1).stdout)["logs"]
     assert [(log["line"], log["text"]) for log in logs] == [(17001, "b")] * len(names)
     t.error("conform", "m.pml", t.file("a.log", "abc".encode("utf-16")[:-1]), says="begins like UTF-16")
+    t.error("conform", "m.pml", t.file("a.log", "abc".encode("utf-16-le")), says="without a byte order mark")
     t.error("conform", "m.pml", t.file("a.log", "a\n" + "b" * (2 ** 24 + 1)), says="line 2 is longer than 16 MiB")
 
 

@@ -141,9 +141,9 @@ def check_doubtful_keys_get_a_warning(t):
 
 def check_an_anchor_of_gnu_never_becomes_a_character(t):
     words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n"), "--only", "opened", "--only"]
-    for pattern in r"\<a\s", r"\d\>", r"\`\d":
+    for pattern in r"\<a", r"\<a\s", r"\d\>", r"\`\d", r".\'", r"\<a.*?\>":
         t.error(*words, pattern, says="is ambiguous")
-    for pattern in r"\<a", r"[\<]\d", r"\\<\d":
+    for pattern in r"[\<]\d", r"\\<\d":
         t.run(*words, pattern)
 
 
@@ -157,30 +157,42 @@ def check_a_record_that_is_cut_off(t):
 def check_patterns(t):
     lazy = [sample(t, "lazy-pattern-printer." + end) for end in ("pml", "log")]
     assert verdict(t, *lazy, "--ignore", r"\[.*?\]") == ("mismatch", 2)
-    posix = [("a|ab", "abc", "c"), (r"[\.]", r"a\b.c", "abc"), (r"[\]", r"a\b", "ab"), ("[*?]|a|ab", "?abc", "c"),
-             (r"\*?a|ab", "abc", "c"), ("[[:digit:]+?]|a|ab", "1abc", "c"), ("x*", "axb", "ab")]
+    posix = [("ab|a", "abc", "c"), ("a|ab", "acb", "cb"), (r"[\\.]", r"a\b.c", "abc"), ("x*", "axb", "ab"),
+             ("[[:digit:]+?]|b", "1abc", "ac"), ("^[^ ]+ ", "\u00e9a b", "b"), (r"(a)\1", "aab", "b")]
     perl = [(r"\d+", "d12", "d"), ("(?i)A", "ab", "b"), ("(?<=a).", "aaab", "a"), (r"^\w", "\u00e9ab", "ab"),
             (r"\[[^\]]*\]", "[a]b[c]", "b"), ("a.{1,3}?", "abcd", "cd"), (r"\s*", "a b", "ab"),
-            (r"n=\K\d", "n=1", "n="), (r"\<a.*?\>", "ba ab-c", "ba -c")]
+            (r"n=\K\d", "n=1", "n="), (r"\ba.+?\b", "ba ab-c", "ba -c"), ("(?:)a|ab", "abc", "bc"), (r"(?:)[\.]", r"\.", "\\")]
     for pattern, line, rest in posix + perl:
         assert conform(t, DOOR, line + "\n", "--ignore", pattern)["compared"] == rest, pattern
     assert verdict(t, one(r'printf("n=3 7\n")'), "n=99 7\n", "--bind", r"(?<=n=)\d+") == YES
 
 
+def check_patterns_that_posix_reads_differently_are_refused(t):
+    words = ["conform", t.file("m.pml", DOOR), "a.log"]
+    for pattern, line in [("a|ab", "abc"), ("[*?]|a|ab", "?abc"), (r"\*?a|ab", "abc"), ("ab?(bc)?", "abc"), (r"[\.]", "a"),
+                          (r"[\]", "a"), ("a{,2}", "a"), ("^.{2}", "\u00e9ab"), ("[[:alpha:]]+", "a\u00e9")]:
+        t.file("a.log", line + "\n")
+        for option in "--ignore", "--bind":
+            t.error(*words, option, pattern, says="is ambiguous")
+    t.file("a.log", "tx12 opened\n")
+    t.error(*words, "--split", "tx[0-9]|tx[0-9]+", says="is ambiguous")
+    t.file("a.log", "opened\n")
+    t.run(*words, "--only", "open|opened")
+
+
 def check_anchors_see_the_text_before_a_later_match(t):
     t.need("sed")
     lines = ["123 45-6", "aab ab ba", "x1 22y _3", "a-b--a a"]
-    for pattern in (r"\<[0-9]", r"\<[a-z]", r"\<a*", r"\<.", r"[ab]\>", r"a|\>.", r"\`.", "^.", r".\'", r"\b\w",
-                    r"\B\w", r"[12]|\<[23]"):
+    for pattern in r"\b[0-9]", r"\b[a-z]", r"\ba*", r"[ab]\b", "^.", ".$", r"\b\w", r"\B\w", r"[12]|\b[23]":
         for line in lines:
             rest = subprocess.run(["sed", "-E", f"s/{pattern}//g"], input=line, capture_output=True, text=True,
                                   check=True).stdout.strip()
             assert conform(t, DOOR, line + "\n", "--ignore", pattern)["compared"] == (rest or None), (pattern, line)
-    assert verdict(t, one(r'printf("7 a\n")'), "x1 a\n", "--bind", r"\<x[0-9]") == YES
-    assert verdict(t, one(r'printf("7.1 a\n")'), "x.1 a\n", "--bind", r"x|\<\.") == YES
-    result = conform(t, one(r'printf("ab1 c\n")'), "ab1 2c\n", "--ignore", r"\<2", "--split", r"\<[0-9]*")
+    assert verdict(t, one(r'printf("7 a\n")'), "x1 a\n", "--bind", r"\bx[0-9]") == YES
+    assert verdict(t, one(r'printf("7.1 a\n")'), "x.1 a\n", "--bind", r"x|\B\.") == YES
+    result = conform(t, one(r'printf("ab1 c\n")'), "ab1 2c\n", "--ignore", r"\b2", "--split", r"\b[0-9]*")
     assert (result["verdict"], result["keys"]) == ("conforms", 1), result
-    t.error("conform", "m.pml", t.file("a.log", "ab1 c\n"), "--split", r"\<[0-9]*", says="has no key")
+    t.error("conform", "m.pml", t.file("a.log", "ab1 c\n"), "--split", r"\b[0-9]*", says="has no key")
 
 
 def check_a_match_in_a_long_line_depends_on_all_of_it(t):
@@ -319,9 +331,9 @@ def check_a_level_from_any_values(t):
 
 def check_a_pattern_may_need_less_than_it_spells(t):
     patterns = ["WARN|INFO", "^(WARN|INFO)", "^IN(?:X|FO)", "^IN(X|)FO", "INX?FO", "INX*FO", "INX{0,2}FO", "IN{1}FO",
-                "IN(XY)?FO", "I.FO", "I[NX]FO", r"I\wFO", r"\<INFO\>", r"\bINFO\b", "^^INFO", "^(^INFO)", "(?i)info",
+                "IN(XY)?FO", "I.FO", "I[NX]FO", r"I\wFO", r"\bINFO\b", "^^INFO", "^(^INFO)", "(?i)info",
                 r"\x49NFO", r"\111NFO", r"\QIN\EFO", r"I[\]XN]FO", "I[]XN]FO", "INFO(*ACCEPT)X", "IN(?#X)FO",
-                "(?x)IN FO #X", "X)|INFO", "INFO(?!X)", r"INX\E?FO"]
+                "(?x)IN FO #X", r"X\)|INFO", "INFO(?!X)", r"INX\E?FO"]
     for only in patterns:
         found = verdict(t, after_a_line(r'printf("INFO %d\n", 1)'), "INFO a\n", "--only", only, "--ignore", "^[A-Z]+")
         assert found == ("mismatch", 1), (only, found)

@@ -207,8 +207,8 @@ def check_a_process_that_others_preempt(t):
                     "process Lo { state s, t; init s; trans s -> t { effect done = 1; }; } system async;\n")
     t.file("r.pml", "bit x; chan r = [0] of { bit }; active proctype Hi() priority 5 { do :: x = 1 - x od }\n"
                     "active proctype S() priority 2 { r!1 } active proctype R() { r?1 } ltl { <> (x == 2) }\n")
-    higher = "that no process with a priority above 2 can move: Hi[0] has 5"
-    for words, needs in [(["m.pml"], higher), (["r.pml"], "that R[2] (line 2) fits the message, and " + higher),
+    higher = "its priority is only 2, and Hi[0] has 5"
+    for words, needs in [(["m.pml"], higher), (["r.pml"], "the message of R[2] (line 2) does not match, or " + higher),
                          (["m.dve", "--ltl", "<> (done == 1)"], "Hi is in a committed state")]:
         assert t.check(*words, status=1)["cycle"]["blocked"][0]["waits"][0]["because"] == needs
 

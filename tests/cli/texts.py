@@ -42,7 +42,6 @@ FORMS = {
     "bom": lambda text: text.encode("utf-8-sig"),
     "utf-16": lambda text: text.replace("UTF-8", "UTF-16").encode("utf-16"),
     "utf-16-be": lambda text: ("\ufeff" + text.replace("UTF-8", "UTF-16BE")).encode("utf-16-be"),
-    "utf-16 without mark": lambda text: text.encode("utf-16-le"),
     "crlf": lambda text: text.replace("\n", "\r\n").encode(),
     "notepad": lambda text: text.replace("\n", "\r\n").rstrip().encode("utf-16"),
     "no last newline": lambda text: text.rstrip().encode(),
@@ -108,6 +107,8 @@ def check_lookalikes_are_named(t):
         assert says in t.run("check", t.file(name, text), status=2).stderr, says
     (t.folder / "m.dve").write_bytes(DVE.encode("utf-16")[:-1])
     t.error("check", "m.dve", says="UTF-16")
+    for encoding in "utf-16-le", "utf-16-be":
+        t.error("check", t.file("m.dve", DVE.encode(encoding)), says="UTF-16 without a byte order mark")
 
 
 def check_other_notations_of_formulas(t):

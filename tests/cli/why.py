@@ -94,7 +94,7 @@ active proctype q() { i == 3 }
     answer = t.check("m.pml", status=1)
     assert [n["because"] for n in waits(answer, "p[0]")["waits"]] == [
         "i == 7 is false: i is 0", "the first message in c is <1, 2>, which does not match (want = 9)",
-        "no message in c matches", "a[0] > 4 is false: a[0] is 0"], answer["stuck"]
+        "no message in c matches", "a[0] > 4 is false: a[0] is 0; i == 1 is false: i is 0"], answer["stuck"]
     shown = t.run("check", "m.pml", status=1).stdout
     assert "c?eval(want),_ is blocked: the first message in c is <1, 2>, which does not match (want = 9)" in shown, shown
 
@@ -256,9 +256,10 @@ def check_a_blocked_term_is_explained_as_written(t):
     options = "if :: full(c) :: empty(c) :: when(one, x) :: records?eval(u) fi"
     waiter = t.check(t.file("m.pml", TERMS % options), status=1)["stuck"][-1]
     assert [w["because"] for w in waiter["waits"]] == [
-        "full(c), with len(c) = 2", "empty(c), with len(c) = 2",
-        "nfull(one) || one?[eval(x)] || enabled(x), with nfull(one) = 0, len(one) = 1, one?[eval(x)] = 0, x = 3, "
-        "enabled(x) = 0", "such a message (u.f[0] = 0, u.f[1] = 4): the first in records is 0, 0"], [w["because"] for w in waiter["waits"]]
+        "c holds 2 of 3 messages", "c holds 2 of 3 messages",
+        "one is full; the first message in one is <1>, which does not match (x = 3); "
+        "enabled(x) is false: enabled(x) is 0, x is 3",
+        "the first message in records is <0, 0>, which does not match (u.f[0] = 0, u.f[1] = 4)"], [w["because"] for w in waiter["waits"]]
 
 
 if __name__ == "__main__":

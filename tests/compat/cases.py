@@ -276,11 +276,8 @@ COMMANDS = [
     *(f"check never.pml {method}{invariant}" for invariant in ["", " --invariant a<2"]
       for method in ["--forget cache", "--order random", "--reduce edge-lean", "--order bfs --store tree"]),
     "graph counters.dve --format aut",
-    "check counters.dve --order dfs --reduce sleep:2 --reduce sleep:2",
-    "check counters.dve --memory 4M",
-    "check workers.pml --memory 4M",
     *(f"{command} handshake.dve {option}" for command in ["check", "sim --seed 1", "info", "graph"]
-      for option in ["-D N=1", "--send-full lose", "--end-queues empty", "--memory 4M"]),
+      for option in ["-D N=1", "--send-full lose", "--end-queues empty"]),
 ]
 
 # Arguments for the release's example programs, which are linked with the current library.

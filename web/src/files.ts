@@ -8,11 +8,11 @@ const MAX_BYTES = 4_000_000;
 /** In a folder: hidden files, and what Spin and Cairn have written. */
 const NO_SOURCE = /(^|\/)(\.|pan(\.\w+)?$)|\.(trail|pdf|png|jpe?g|zip|exe)$/i;
 
-/** UTF-16 and UTF-8, as in Cairn. Anything else is taken for Windows-1252. */
+/** UTF-16 with a byte order mark and UTF-8, as in Cairn. Anything else is taken for Windows-1252. */
 function decode(bytes: Uint8Array): string {
   const [first, second] = bytes;
-  if (first === 0xff && second === 0xfe || first !== 0 && second === 0) return new TextDecoder("utf-16le").decode(bytes);
-  if (first === 0xfe && second === 0xff || first === 0 && second !== 0) return new TextDecoder("utf-16be").decode(bytes);
+  if (first === 0xff && second === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
+  if (first === 0xfe && second === 0xff) return new TextDecoder("utf-16be").decode(bytes);
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {

@@ -114,12 +114,6 @@ bool system_await_input(int file, int ms) {
   return poll(&(struct pollfd){.fd = file, .events = POLLIN}, 1, ms) > 0;
 }
 
-int system_unnamed_file(const char *folder) {
-  return access(system_descriptors, X_OK) == 0
-             ? open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0666)
-             : -1;
-}
-
 int system_memory_file(void) {
   return memfd_create("cairn-model", MFD_CLOEXEC | MFD_ALLOW_SEALING);
 }

@@ -45,11 +45,6 @@ bool system_await_input(int file, int ms) {
   return n > 0 || (n < 0 && errno != EINTR);
 }
 
-int system_unnamed_file(const char *folder) {
-  (void)folder;
-  return -1;
-}
-
 int system_memory_file(void) {
   return -1;
 }

@@ -54,7 +54,6 @@ int system_sync(int file);
 bool system_await_input(int file, int ms);
 
 /* These fail, with -1 or false, where the system has no such thing. */
-int system_unnamed_file(const char *folder); /* linkat() can name it */
 int system_memory_file(void);
 bool system_seal(int memory_file); /* forbids any further change */
 bool system_punch_hole(int file, uint64_t offset, uint64_t bytes);

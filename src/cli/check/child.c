@@ -8,8 +8,10 @@
 #include "driver/load/loader.h"
 #include "driver/plan/threads.h"
 
+#include "base/capture.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
+#include "base/file.h"
 #include "base/process.h"
 #include "base/terminal.h"
 #include "report/result/expected.h"
@@ -49,29 +51,30 @@ static void on_stop(int number) {
 }
 
 struct texts {
-  char *at[CHILD_TEXTS];
-  size_t size[CHILD_TEXTS];
-  FILE *file[CHILD_TEXTS];
+  struct capture text[CHILD_TEXTS];
+  FILE *file[CHILD_TEXTS]; /* their streams */
 };
 
 static bool texts_open(struct texts *texts) {
-  for (uint32_t i = 0; i < CHILD_TEXTS; i++)
-    if ((texts->file[i] = open_memstream(&texts->at[i], &texts->size[i])) == NULL)
+  for (uint32_t i = 0; i < CHILD_TEXTS; i++) {
+    if (!capture_open(&texts->text[i]))
       return false;
+    texts->file[i] = texts->text[i].out;
+  }
   return true;
 }
 
 static void send_reply(int to, struct child_head *head, struct texts *texts) {
   FILE *out = fdopen(to, "w");
   for (uint32_t i = 0; i < CHILD_TEXTS; i++) {
-    fclose(texts->file[i]);
-    head->length[i] = texts->size[i];
+    capture_close(&texts->text[i]);
+    head->length[i] = texts->text[i].size;
   }
   if (out == NULL)
     return;
   fwrite(head, sizeof *head, 1, out);
   for (uint32_t i = 0; i < CHILD_TEXTS; i++)
-    fwrite(texts->at[i], 1, texts->size[i], out);
+    fwrite(texts->text[i].text, 1, texts->text[i].size, out);
   fclose(out);
 }
 
@@ -306,16 +309,7 @@ void child_show_progress(const char *line) {
 }
 
 static bool read_all(int from, void *to, uint64_t bytes) {
-  for (char *at = to; bytes > 0;) {
-    const ssize_t n = read(from, at, bytes);
-    if (n == 0 || (n < 0 && errno != EINTR))
-      return false;
-    if (n > 0) {
-      at += n;
-      bytes -= (uint64_t)n;
-    }
-  }
-  return true;
+  return file_read_bytes(from, to, bytes) == (int64_t)bytes;
 }
 
 static bool receive(struct arena *arena, int from, struct child *reply) {

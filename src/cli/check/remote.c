@@ -1,6 +1,7 @@
 /* remote.c - see remote.h. One function both writes and reads each kind of message. */
 #include "cli/check/remote.h"
 
+#include "base/capture.h"
 #include "base/source.h"
 
 #include <assert.h>
@@ -9,26 +10,22 @@
 #include <xxhash.h>
 
 struct stream {
-  FILE *out; /* NULL while reading */
-  char *written;
-  size_t size;
-  const char *at; /* the rest of the message that is read, which ends at `end` */
+  struct capture written; /* its stream is NULL while reading */
+  const char *at;         /* the rest of the message that is read, which ends at `end` */
   const char *end;
   struct arena *arena;
 };
 
 static bool begin_writing(struct stream *s) {
   *s = (struct stream){0};
-  s->out = open_memstream(&s->written, &s->size);
-  return s->out != NULL;
+  return capture_open(&s->written);
 }
 
 static bool post(struct stream *s, struct ranks *ranks, uint32_t rank) {
-  const bool has_failed = ferror(s->out) != 0;
-  const bool fine = fclose(s->out) == 0 && !has_failed;
+  const bool fine = capture_close(&s->written) != NULL;
   if (fine)
-    ranks->post(ranks, rank, RANKS_WORK, s->written, s->size);
-  free(s->written);
+    ranks->post(ranks, rank, RANKS_WORK, s->written.text, s->written.size);
+  capture_free(&s->written);
   return fine;
 }
 
@@ -38,8 +35,8 @@ static struct stream begin_reading(const struct ranks_message *message, struct a
 }
 
 static void pass(struct stream *s, void *bytes, size_t n) {
-  if (s->out != NULL) {
-    fwrite(bytes, 1, n, s->out);
+  if (s->written.out != NULL) {
+    fwrite(bytes, 1, n, s->written.out);
     return;
   }
   assert(n <= (size_t)(s->end - s->at));
@@ -49,20 +46,21 @@ static void pass(struct stream *s, void *bytes, size_t n) {
 
 /* Returns the n bytes, or their copy with a NUL after it. */
 static void *pass_block(struct stream *s, const void *bytes, size_t n) {
-  void *block = s->out != NULL ? (void *)(uintptr_t)bytes : arena_alloc(s->arena, n + 1);
+  void *block =
+      s->written.out != NULL ? (void *)(uintptr_t)bytes : arena_alloc(s->arena, n + 1);
   if (n > 0)
     pass(s, block, n);
-  if (s->out == NULL)
+  if (s->written.out == NULL)
     ((char *)block)[n] = '\0';
   return block;
 }
 
 /* The text may be NULL. */
 static void pass_text(struct stream *s, const char **text) {
-  size_t size = s->out == NULL || *text == NULL ? 0 : strlen(*text) + 1;
+  size_t size = s->written.out == NULL || *text == NULL ? 0 : strlen(*text) + 1;
   pass(s, &size, sizeof size);
   const char *passed = size == 0 ? NULL : pass_block(s, *text, size - 1);
-  if (s->out == NULL)
+  if (s->written.out == NULL)
     *text = passed;
 }
 
@@ -74,7 +72,7 @@ static void pass_files(struct stream *s, struct options *o) {
     struct given_file one = file[i];
     pass_text(s, &one.name);
     one.text = pass_block(s, one.text, one.length);
-    if (s->out == NULL)
+    if (s->written.out == NULL)
       file[i] = one;
   }
   o->file = file;
@@ -92,7 +90,7 @@ static void pass_options(struct stream *s, struct options *o) {
   for (uint32_t i = 0; i < o->n_given; i++)
     pass_text(s, &o->given[i].text);
   pass_files(s, o);
-  if (s->out != NULL)
+  if (s->written.out != NULL)
     return;
   o->operand[1] = NULL;
   o->last_operand = ARENA_NEW(s->arena, struct option_given);

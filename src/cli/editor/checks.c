@@ -33,14 +33,8 @@ enum { TAG_UNNECESSARY = 1 };
 
 /* ---- findings: the report ---- */
 
-struct capture {
-  FILE *out;
-  char *text;
-  size_t size;
-};
-
 static void set_message(json_t *object, struct capture *c) {
-  json_object_set_new(object, "message", rpc_take_text(c->out, &c->text));
+  json_object_set_new(object, "message", rpc_take_text(c));
 }
 
 /* The lines that a terminal shows below the verdict. */
@@ -78,8 +72,8 @@ static void describe_claim(const struct outcome *outcome, const struct outcome_c
 static json_t *findings_report(struct driver *driver) {
   const struct outcome *outcome = driver_result(driver)->outcome;
   const struct ts_position *at = outcome_error_position(outcome);
-  struct capture c = {0};
-  if ((c.out = open_memstream(&c.text, &c.size)) == NULL)
+  struct capture c;
+  if (!capture_open(&c))
     return NULL;
   driver_print_json(driver, c.out);
   fflush(c.out);
@@ -90,7 +84,7 @@ static json_t *findings_report(struct driver *driver) {
   outcome_print_message(outcome, c.out);
   set_message(report, &c);
   print_cause(outcome, c.out);
-  json_object_set_new(rpc_get(report, "error"), "cause", rpc_take_text(c.out, &c.text));
+  json_object_set_new(rpc_get(report, "error"), "cause", rpc_take_text(&c));
   for (uint32_t i = 0; i < outcome->n_claims; i++)
     describe_claim(outcome, &outcome->claim[i], json_array_get(rpc_get(report, "claims"), i),
                    &c);
@@ -104,8 +98,7 @@ static json_t *findings_report(struct driver *driver) {
     json_object_update_new(
         rpc_get(report, "error"),
         json_pack("{so sf}", "file", rpc_text("%s", at->file), "line", (double)at->line));
-  fclose(c.out);
-  free(c.text);
+  capture_free(&c);
   return report;
 }
 

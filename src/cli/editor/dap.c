@@ -22,13 +22,11 @@ enum { MAX_PRINTED = 100 }; /* steps in the console, for one request */
 struct adapter {
   struct rpc rpc;
   json_int_t n_sent;
-  struct debug_view view; /* its recording is NULL before the launch */
-  json_t *breakpoints;    /* arrays of lines from 1, by path */
-  const json_t *launch;   /* the request, until it is answered */
-  json_t *pending;        /* a launch request that is yet to be run */
-  FILE *messages;         /* the command's messages, which go to `message_text` */
-  char *message_text;
-  size_t message_size;
+  struct debug_view view;  /* its recording is NULL before the launch */
+  json_t *breakpoints;     /* arrays of lines from 1, by path */
+  const json_t *launch;    /* the request, until it is answered */
+  json_t *pending;         /* a launch request that is yet to be run */
+  struct capture messages; /* those of the command */
   bool stops_on_entry, has_ended;
 };
 
@@ -59,7 +57,7 @@ static void respond(struct adapter *a, const json_t *request, json_t *body, json
 }
 
 static json_t *take_messages(struct adapter *a) {
-  return rpc_take_text(a->messages, &a->message_text);
+  return rpc_take_text(&a->messages);
 }
 
 /* ---- breakpoints ---- */
@@ -317,7 +315,7 @@ static bool debug(const struct display *run) {
     view_move(&a->view, 0);
     respond(a, a->launch, NULL, NULL);
     a->launch = NULL;
-    if (ftell(a->messages) > 0)
+    if (ftell(a->messages.out) > 0)
       print(a, take_messages(a));
     send_event(a, "initialized", NULL);
     serve(a);
@@ -349,11 +347,11 @@ static void run_command(struct adapter *a, const json_t *words) {
     are_strings =
         (argv[i] = (char *)(uintptr_t)json_string_value(json_array_get(words, i))) != NULL;
   if (!are_strings) {
-    fputs("error: the model, the trail and the arguments must be strings\n", a->messages);
+    fputs("error: the model, the trail and the arguments must be strings\n", a->messages.out);
   } else if (!target_parse_options(&o, (int)n, argv, given)) {
-    fprintf(a->messages, "error: %s\n", o.problem);
+    fprintf(a->messages.out, "error: %s\n", o.problem);
   } else if (!o.wants_help) {
-    o.messages = a->messages;
+    o.messages = a->messages.out;
     (o.command == COMMAND_SIM ? command_sim_with : command_trail_with)(&o, debug, a);
   }
   free(argv);
@@ -368,7 +366,7 @@ static void launch(struct adapter *a) {
   a->launch = request;
   a->stops_on_entry = json_is_true(rpc_get(arguments, "stopOnEntry"));
   if (chdir(folder) != 0)
-    fprintf(a->messages, "error: there is no folder %s, which `cwd` names\n", folder);
+    fprintf(a->messages.out, "error: there is no folder %s, which `cwd` names\n", folder);
   else
     run_command(a, words);
   if (a->launch != NULL)
@@ -380,14 +378,12 @@ static void launch(struct adapter *a) {
 int command_dap(const struct options *o) {
   struct adapter a = {.view = {.first_line = 1, .first_column = 1}};
   (void)o;
-  if (!rpc_open_standard(&a.rpc) ||
-      (a.messages = open_memstream(&a.message_text, &a.message_size)) == NULL)
+  if (!rpc_open_standard(&a.rpc) || !capture_open(&a.messages))
     return EXIT_INCONCLUSIVE;
   a.breakpoints = json_object();
   for (serve(&a); a.pending != NULL; serve(&a))
     launch(&a);
-  fclose(a.messages);
-  free(a.message_text);
+  capture_free(&a.messages);
   json_decref(a.breakpoints);
   view_close(&a.view);
   rpc_close(&a.rpc);

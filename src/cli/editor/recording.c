@@ -64,9 +64,9 @@ bool recording_open(struct recording *r, const struct display *run) {
                           .stride = ts_stride(run->ts->shape) + 8u};
   r->states = budget_alloc(budget, BUDGET_OTHER, states_bytes(r));
   r->edge = budget_alloc(budget, BUDGET_OTHER, edges_bytes(r));
-  FILE *out = open_memstream(&r->text, &r->size);
-  return (out != NULL && steps_open(&r->steps, run->ts, out, budget) && r->states != NULL &&
-          r->edge != NULL && keep_states(r, trail, budget) && keep_failure(r)) ||
+  return (capture_open(&r->text) && steps_open(&r->steps, run->ts, r->text.out, budget) &&
+          r->states != NULL && r->edge != NULL && keep_states(r, trail, budget) &&
+          keep_failure(r)) ||
          loaded_fail(run->loaded, EXIT_INCONCLUSIVE,
                      "the states of the run do not fit into the memory budget");
 }
@@ -80,14 +80,11 @@ static void forget(struct recording_expression *e) {
 
 void recording_close(struct recording *r) {
   struct budget *budget = r->run->loaded->budget;
-  FILE *out = r->steps.out;
   for (uint32_t i = 0; i < RECORDING_EXPRESSIONS; i++)
     forget(&r->expression[i]);
-  if (out != NULL) {
+  if (r->text.out != NULL)
     steps_close(&r->steps, budget);
-    fclose(out);
-  }
-  free(r->text);
+  capture_free(&r->text);
   budget_free(budget, BUDGET_OTHER, r->states, states_bytes(r));
   budget_free(budget, BUDGET_OTHER, r->edge, edges_bytes(r));
 }
@@ -146,10 +143,10 @@ json_t *recording_step_text(struct recording *r, uint32_t position) {
   r->steps.remarks = r->run->remarks;
   steps_step(&r->steps, position, edge, recording_state(r, position - 1), edge[-1].length,
              edge->kind == TS_MODEL_ERROR ? NULL : recording_state(r, position));
-  return rpc_take_text(r->steps.out, &r->text);
+  return rpc_take_text(&r->text);
 }
 
-json_t *recording_ending(const struct recording *r) {
+json_t *recording_ending(struct recording *r) {
   const struct search_options search = {.fairness = r->run->fairness};
   struct search_result result = {.verdict = SEARCH_VIOLATED, .error = *r->run->error};
   struct outcome outcome = {
@@ -160,14 +157,14 @@ json_t *recording_ending(const struct recording *r) {
     return rpc_text("%s", r->run->ending != NULL ? r->run->ending : "the trail ends here");
   outcome_judge(&outcome);
   outcome_print_message(&outcome, r->steps.out);
-  return rpc_take_text(r->steps.out, &r->text);
+  return rpc_take_text(&r->text);
 }
 
 json_t *recording_cause(struct recording *r, struct arena *arena) {
   struct why why;
   if (why_find(r->run->ts, r->run->error, r->run->loaded->budget, arena, &why))
     why_print_cause(&why, &r->steps);
-  return rpc_take_text(r->steps.out, &r->text);
+  return rpc_take_text(&r->text);
 }
 
 /* ---- expressions ---- */

@@ -7,6 +7,8 @@
 
 #include "report/trail/steps.h"
 
+#include "base/capture.h"
+
 #include <jansson.h>
 
 enum { RECORDING_EXPRESSIONS = 8 }; /* that stay compiled */
@@ -21,8 +23,7 @@ struct recording {
   uint8_t *states;      /* by position, and then the last one for recording_values() */
   struct ts_edge *edge; /* by position: the edge to it, with the length of its state */
   struct steps steps;   /* prints into `text` */
-  char *text;
-  size_t size;
+  struct capture text;
   struct recording_expression {
     char *text;          /* NULL: unused */
     struct loaded model; /* has `text` as its last measure and invariant */
@@ -59,7 +60,7 @@ uint32_t recording_neighbour(struct recording *, uint32_t position, int directio
 /* The caller owns these texts: the step to a position, as `cairn trail` prints it; and how the
  * run ends. */
 json_t *recording_step_text(struct recording *, uint32_t position);
-json_t *recording_ending(const struct recording *);
+json_t *recording_ending(struct recording *);
 /* The explanation of the error, as `cairn trail` prints it after the steps. */
 json_t *recording_cause(struct recording *, struct arena *);
 

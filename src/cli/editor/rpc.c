@@ -2,6 +2,7 @@
 #include "cli/editor/rpc.h"
 
 #include "base/bits.h"
+#include "base/file.h"
 #include "base/utf8.h"
 
 #include <errno.h>
@@ -151,24 +152,14 @@ enum rpc_result rpc_take(struct rpc *w, json_t **message) {
 
 /* ---- writing ---- */
 
-static void write_all(int to, const char *at, size_t bytes) {
-  while (bytes > 0) {
-    const ssize_t n = write(to, at, bytes);
-    if (n < 0 && errno != EINTR && errno != EAGAIN)
-      return;
-    at += MAX_OF(n, 0);
-    bytes -= (size_t)MAX_OF(n, 0);
-  }
-}
-
 void rpc_send(const struct rpc *w, json_t *message) {
   char header[64], *body = message == NULL ? NULL : json_dumps(message, JSON_COMPACT);
   json_decref(message);
   if (body == NULL)
     return;
   snprintf(header, sizeof header, "%s %zu\r\n\r\n", length_key, strlen(body));
-  write_all(w->out, header, strlen(header));
-  write_all(w->out, body, strlen(body));
+  if (file_write(w->out, header, strlen(header)))
+    file_write(w->out, body, strlen(body));
   free(body);
 }
 
@@ -193,10 +184,10 @@ json_t *rpc_text(const char *format, ...) {
   return string;
 }
 
-json_t *rpc_take_text(FILE *stream, char *const *text) {
-  fflush(stream);
-  json_t *string = rpc_text("%.*s", (int)ftell(stream), *text);
-  rewind(stream);
+json_t *rpc_take_text(struct capture *c) {
+  fflush(c->out);
+  json_t *string = rpc_text("%.*s", (int)ftell(c->out), c->text);
+  rewind(c->out);
   return string;
 }
 

@@ -3,6 +3,8 @@
 #ifndef CAIRN_CLI_EDITOR_RPC_H
 #define CAIRN_CLI_EDITOR_RPC_H
 
+#include "base/capture.h"
+
 #include <jansson.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -34,8 +36,8 @@ void rpc_send(const struct rpc *, json_t *message);
 
 /* A JSON string, in which invalid UTF-8 is replaced. */
 json_t *rpc_text(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* The same for what was written to a stream of open_memstream(text, ...), which is rewound. */
-json_t *rpc_take_text(FILE *, char *const *text);
+/* The same for what was captured, which is then discarded. */
+json_t *rpc_take_text(struct capture *);
 /* The value at a path of keys like "position.line", or NULL. */
 json_t *rpc_get(const json_t *, const char *path);
 /* The same for a string, or else `fallback`. */

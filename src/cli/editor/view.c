@@ -5,6 +5,7 @@
 #include "cli/editor/rpc.h"
 
 #include "base/ascii.h"
+#include "base/capture.h"
 #include "report/trail/waiters.h"
 #include "ts/describe/value.h"
 
@@ -441,16 +442,15 @@ static bool is_selected(const struct debug_view *v, const char *begin, const cha
 
 /* The expression with the arguments of the call, which replace its parameters as text. */
 static const char *with_arguments(const struct debug_view *v, const struct ts_call *call,
-                                  const char *text, char **buffer) {
-  size_t size = 0;
-  FILE *out = open_memstream(buffer, &size);
+                                  const char *text, struct capture *buffer) {
+  FILE *out = capture_open(buffer) ? buffer->out : NULL;
   for (const char *at = text; out != NULL && *at != '\0';) {
     const size_t n = ascii_word_length(at) > 0 ? ascii_word_length(at) : 1;
     const char *argument = is_selected(v, text, at) ? NULL : argument_for(call, at, n);
     fwrite(argument != NULL ? argument : at, 1, argument != NULL ? strlen(argument) : n, out);
     at += n;
   }
-  return out != NULL && fclose(out) == 0 ? *buffer : text;
+  return capture_close(buffer) != NULL ? buffer->text : text;
 }
 
 /* Writes the qualified form of a local whose declared name has n bytes. No expression can refer
@@ -521,15 +521,16 @@ static json_t *value_named(const struct debug_view *v, const char *name) {
 bool view_evaluate(struct debug_view *v, json_int_t frame, const char *expression,
                    json_t **text) {
   const struct frame f = frame_of(v, frame);
-  char *qualified = NULL, *expanded = NULL;
-  size_t size = 0;
-  FILE *out = open_memstream(&qualified, &size);
+  struct capture name, expanded;
   *text = NULL;
-  if (out == NULL)
+  if (!capture_open(&name))
     return false;
-  const bool is_clear = qualify(v, &f, with_arguments(v, f.call, expression, &expanded), out);
-  free(expanded);
-  fclose(out);
+  const bool is_clear =
+      qualify(v, &f, with_arguments(v, f.call, expression, &expanded), name.out);
+  capture_free(&expanded);
+  char *qualified = capture_close(&name);
+  if (qualified == NULL)
+    return false;
   *text = is_clear ? value_named(v, qualified)
                    : json_string("several blocks declare this name; see the locals");
   const bool ok = is_clear && (*text != NULL ||

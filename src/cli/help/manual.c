@@ -6,6 +6,7 @@
 #include "cli/help/help.h"
 #include "options/options.h"
 
+#include "base/capture.h"
 #include "base/terminal.h"
 
 #include <stdlib.h>
@@ -94,13 +95,11 @@ void options_man_plain(FILE *out, const char *version) {
   struct manual m = {.out = out,
                      .width = columns == 0 ? MANUAL_COLUMNS : (int)columns,
                      .indent = MANUAL_INDENT};
-  char *text = NULL;
-  size_t size = 0;
-  FILE *page = open_memstream(&text, &size);
-  if (page == NULL)
-    return;
-  options_man(page, version);
-  if (fclose(page) == 0) {
+  struct capture page;
+  if (capture_open(&page))
+    options_man(page.out, version);
+  char *text = capture_close(&page);
+  if (text != NULL) {
     char *rest = NULL;
     for (char *line = strtok_r(text, "\n", &rest); line != NULL;
          line = strtok_r(NULL, "\n", &rest))

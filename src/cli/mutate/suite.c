@@ -6,6 +6,7 @@
 #include "cli/mutate/campaign.h"
 #include "options/errors.h"
 
+#include "base/capture.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "report/format/outfile.h"
@@ -158,12 +159,11 @@ static bool add_found_fences(struct campaign *c, struct options *o) {
 /* Warnings are left to the check of the model. Errors are shown only if so wanted. */
 static bool parse(struct campaign *c, struct parsed_model *p, bool shows_errors) {
   struct loaded *l = &p->loaded;
-  char *messages = NULL;
-  size_t size = 0;
+  struct capture messages;
   uint32_t n = 0;
-  p->options.messages = open_memstream(&messages, &size);
-  if (p->options.messages == NULL)
+  if (!capture_open(&messages))
     return loaded_exhausted(&c->loaded);
+  p->options.messages = messages.out;
   bool ok = loaded_start(l, &p->options);
   if (ok) {
     arena_guard_fallback(l->arena, c->on_exhausted);
@@ -175,13 +175,13 @@ static bool parse(struct campaign *c, struct parsed_model *p, bool shows_errors)
           loaded_fail(l, EXIT_INVALID, "%s: only models in Promela and DVE can be mutated",
                       l->path));
   }
-  fclose(p->options.messages);
+  capture_close(&messages);
   p->options.messages = c->o->messages;
   if (!ok && shows_errors) {
-    fwrite(messages, 1, size, c->o->messages);
+    fwrite(messages.text, 1, messages.size, c->o->messages);
     c->loaded.status = l->status;
   }
-  free(messages);
+  capture_free(&messages);
   return ok;
 }
 

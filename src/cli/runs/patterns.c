@@ -1,7 +1,8 @@
-/* patterns.c - passes each expression to the C library or to PCRE2. See patterns.h.
+/* patterns.c - regular expressions, which PCRE2 matches. See patterns.h.
  *
- * The two differ even on common syntax: for a|ab, POSIX takes the longest match and Perl the
- * first. So PCRE2 gets only the expressions that POSIX does not define.
+ * An expression without any of Perl's own syntax may have been written for POSIX, which gives
+ * some of them another meaning. Such an expression is refused: at once if its text shows the
+ * difference, or else at the first line on which the two would disagree.
  *
  * PCRE2 reads a line as UTF-8, and as Latin-1 if it is none. Under PCRE2_MATCH_INVALID_UTF not
  * even a dot would match an invalid byte, and --only would lose the line.
@@ -14,27 +15,21 @@
 
 #include <ctype.h>
 #include <pcre2.h>
-#include <regex.h>
 #include <string.h>
 
 enum { HEAP_KIB = 16 << 10 }; /* that PCRE2 may take for one match */
+enum { STATE_INTS = 6 }; /* that pcre2_dfa_match() needs for each position in an expression */
 enum { WHY_BYTES = 160, PART_BYTES = 1024 };
-
-/* With this flag, regexec() gets the whole line and an offset. Without it, as in musl, it
- * cannot see the text before the offset, so the expressions with GNU's anchors go to PCRE2. */
-#ifdef REG_STARTEND
-enum { WHOLE_LINE = REG_STARTEND };
-#else
-enum { WHOLE_LINE = 0 };
-#endif
 
 struct pattern {
   struct loaded *loaded;
   const char *option, *source;
-  bool is_posix, is_exclusion;
-  regex_t posix;
-  regmatch_t *posix_group;
+  bool is_posix; /* it has none of Perl's own syntax */
+  bool is_exclusion;
   pcre2_code *utf8, *latin1; /* one of them may be NULL */
+  pcre2_code *bytes;         /* for compare_with_posix(); or NULL */
+  int *workspace;            /* likewise */
+  size_t n_workspace;
   pcre2_match_data *data;
   pcre2_match_context *limits;
   uint32_t n_groups;
@@ -44,7 +39,7 @@ struct pattern {
   struct text rest;  /* the result of pattern_remove() */
   /* Set by a match from the start of a line, so that later ones need not read all of it. */
   size_t length;
-  bool is_utf8;
+  bool is_utf8, is_ascii;
   bool is_found; /* by the latest pattern_find() */
 };
 
@@ -56,27 +51,6 @@ static _Noreturn void fail_match(const struct pattern *p, const char *line, cons
                 "--%s '%.100s' cannot be matched against '%.60s': %s; simplify the expression",
                 p->option, p->source, line, why);
   arena_fail(p->loaded->arena);
-}
-
-/* Sets the first n entries of `group`. */
-static bool match_posix(struct pattern *p, const char *line, size_t from, uint32_t n) {
-  const size_t hidden = WHOLE_LINE != 0 ? 0 : from;
-  if (from == 0)
-    p->length = strlen(line);
-  *p->posix_group = (regmatch_t){.rm_so = (regoff_t)from, .rm_eo = (regoff_t)p->length};
-  const int status = regexec(&p->posix, line + hidden, n, p->posix_group,
-                             WHOLE_LINE | (from > 0 ? REG_NOTBOL : 0));
-  if (status == REG_NOMATCH)
-    return false;
-  if (status != 0)
-    fail_match(p, line, "out of memory");
-  for (uint32_t i = 0; i < n; i++) {
-    const regmatch_t m = p->posix_group[i];
-    p->group[i] = (struct pattern_match){PCRE2_UNSET, PCRE2_UNSET};
-    if (m.rm_so >= 0)
-      p->group[i] = (struct pattern_match){hidden + (size_t)m.rm_so, hidden + (size_t)m.rm_eo};
-  }
-  return true;
 }
 
 static bool is_encoding_error(int status) {
@@ -109,7 +83,10 @@ static int run_perl(struct pattern *p, const pcre2_code *code, const char *line,
 static bool match_perl(struct pattern *p, const char *line, size_t from, uint32_t flags) {
   int status = PCRE2_ERROR_UTF8_ERR1;
   if (from == 0) {
-    p->length = strlen(line);
+    for (p->length = 0; (signed char)line[p->length] > 0;)
+      p->length++;
+    p->is_ascii = line[p->length] == '\0';
+    p->length += strlen(line + p->length);
     if (p->utf8 != NULL)
       status = run_perl(p, p->utf8, line, 0, flags);
     p->is_utf8 = !is_encoding_error(status);
@@ -133,19 +110,37 @@ static bool match_perl(struct pattern *p, const char *line, size_t from, uint32_
   return true;
 }
 
-/* Finds a match that is not empty, and sets at least the first n entries of `group`. */
-static bool find(struct pattern *p, const char *line, size_t from, uint32_t n) {
-  if (!p->is_posix)
-    return match_perl(p, line, from, PCRE2_NOTEMPTY);
-  for (; match_posix(p, line, from, n) && line[p->group->begin] != '\0';
-       from = p->group->end + 1)
-    if (p->group->end > p->group->begin)
-      return true;
-  return false;
+/* POSIX reads bytes and takes the longest match, as pcre2_dfa_match() does. On ASCII that gives
+ * Perl's result, unless the match is used and the expression has alternatives or groups. */
+static void compare_with_posix(struct pattern *p, const char *line, size_t from, uint32_t flags,
+                               bool is_found) {
+  const bool is_used = is_found && flags == PCRE2_NOTEMPTY;
+  if (p->bytes == NULL || (p->is_ascii && !(is_used && strpbrk(p->source, "|(") != NULL)))
+    return;
+  const int status = pcre2_dfa_match(p->bytes, (PCRE2_SPTR)line, p->length,
+                                     p->is_ascii ? p->group->begin : from, flags, p->data,
+                                     p->limits, p->workspace, p->n_workspace);
+  const PCRE2_SIZE *offset = pcre2_get_ovector_pointer(p->data);
+  if (status < PCRE2_ERROR_NOMATCH /* as for a back reference */ ||
+      (is_found == (status >= 0) &&
+       (!is_used || (offset[0] == p->group->begin && offset[1] == p->group->end))))
+    return;
+  if (p->loaded->status == 0)
+    loaded_fail(p->loaded, EXIT_INVALID,
+                "--%s '%.100s' is ambiguous: in '%.60s', POSIX would take the longest match%s; "
+                "put longer alternatives first, or begin with (?:) for Perl's meaning",
+                p->option, p->source, line, p->is_ascii ? "" : " and read single bytes");
+  arena_fail(p->loaded->arena);
+}
+
+static bool match(struct pattern *p, const char *line, size_t from, uint32_t flags) {
+  const bool is_found = match_perl(p, line, from, flags);
+  compare_with_posix(p, line, from, flags, is_found);
+  return is_found;
 }
 
 bool pattern_matches(struct pattern *p, const char *line) {
-  return p->is_posix ? match_posix(p, line, 0, 0) : match_perl(p, line, 0, 0);
+  return match(p, line, 0, 0);
 }
 
 bool pattern_is_exclusion(const struct pattern *p) {
@@ -153,10 +148,10 @@ bool pattern_is_exclusion(const struct pattern *p) {
 }
 
 bool pattern_find(struct pattern *p, const char *line, size_t from,
-                  struct pattern_match *match) {
+                  struct pattern_match *found) {
   if (from == 0 || (p->is_found && p->group->begin < from))
-    p->is_found = find(p, line, from, 1);
-  *match = *p->group;
+    p->is_found = match(p, line, from, PCRE2_NOTEMPTY);
+  *found = *p->group;
   return p->is_found;
 }
 
@@ -164,7 +159,7 @@ bool pattern_find(struct pattern *p, const char *line, size_t from,
 void pattern_remove(struct pattern *p, char *line) {
   size_t from = 0;
   p->rest.length = 0;
-  for (; line[from] != '\0' && find(p, line, from, 1); from = p->group->end)
+  for (; line[from] != '\0' && match(p, line, from, PCRE2_NOTEMPTY); from = p->group->end)
     text_add(&p->rest, line + from, p->group->begin - from);
   if (from == 0)
     return;
@@ -193,18 +188,11 @@ static bool is_escaped_bracket(const char *end) {
   return next != NULL && *next == ']' && next[-1] != '\\' && end[-1] == '\\' && end[-2] != '\\';
 }
 
-static bool has_escaped_letter(const char *source) {
+/* True for the constructs that POSIX does not define: \d, *?, ++, (?, (* and [^\]]. */
+static bool has_perl_syntax(const char *source) {
   for (const char *c = source; (c = strchr(c, '\\')) != NULL && c[1] != '\0'; c += 2)
     if (isalpha((unsigned char)c[1]))
       return true;
-  return false;
-}
-
-/* True for Perl's constructs that a C library may accept with another meaning: \d, *?, ++, (?,
- * (* and [^\]]. */
-static bool has_perl_syntax(const char *source) {
-  if (has_escaped_letter(source))
-    return true;
   bool is_in_count = false;
   for (const char *c = source; *c != '\0' && c[1] != '\0'; c++) {
     const bool repeats = strchr("*+?", *c) != NULL || (*c == '}' && is_in_count);
@@ -227,23 +215,17 @@ static const char *end_of_item(const char *c) {
   return *c == '[' ? end_of_list(c) : *c == '\\' && c[1] != '\0' ? c + 1 : c;
 }
 
-/* The first of GNU's anchors, such as \<, which are plain characters in Perl; or NULL. */
-static const char *find_gnu_anchor(const char *source) {
-  for (const char *c = source; *c != '\0'; c = end_of_item(c) + 1)
-    if (*c == '\\' && c[1] != '\0' && strchr("<>`'", c[1]) != NULL)
-      return c;
+/* What to write instead of an item that has another meaning in POSIX, or NULL. */
+static const char *advice_on(const struct pattern *p, const char *item) {
+  const char *end = end_of_item(item);
+  if (*item == '\\' && end > item && strchr("<>`'", *end) != NULL)
+    return "write \\b, ^ or $ for a boundary, or leave out the backslash for the character";
+  if (p->is_posix && *item == '{' && item[1] == ',')
+    return "begin the count with {0,";
+  for (const char *c = item; p->is_posix && *item == '[' && c < end; c++)
+    if (*c == '\\' && *++c != '\\')
+      return "in a list, write \\\\ for a backslash, or begin with (?:) for Perl's escapes";
   return NULL;
-}
-
-static const char *with_perl_anchors(struct arena *arena, const char *source) {
-  const char *done = "";
-  for (const char *c; (c = find_gnu_anchor(source)) != NULL; source = c + 2)
-    done = arena_printf(arena, "%s%.*s%s", done, (int)(c - source), source,
-                        c[1] == '<'   ? "[[:<:]]"
-                        : c[1] == '>' ? "[[:>:]]"
-                        : c[1] == '`' ? "^"
-                                      : "$");
-  return arena_printf(arena, "%s%s", done, source);
 }
 
 /* ---- the words that a match needs ---- */
@@ -352,7 +334,7 @@ static bool read_alternatives(struct word_reader *r, struct word before) {
   return may_match;
 }
 
-/* The reader stops early at an unmatched parenthesis, which is a character in POSIX. */
+/* The reader stops early if it has mistaken a character for a parenthesis. */
 bool pattern_may_match(const struct pattern *p,
                        bool (*may_occur)(void *context, const char *word), void *context) {
   struct word_reader r = {p->source, may_occur, context};
@@ -448,7 +430,7 @@ void pattern_add_part(struct text *to, const char *part, size_t length, char sep
 void pattern_extract(struct pattern *p, const char *line, struct text *to) {
   const size_t start = to->length;
   bool is_empty = true;
-  if (!find(p, line, 0, p->n_groups + 1))
+  if (!match(p, line, 0, PCRE2_NOTEMPTY))
     return;
   for (uint32_t i = p->n_groups == 0 ? 0 : 1; i <= p->n_groups; i++) {
     const size_t n = p->group[i].end - p->group[i].begin;
@@ -470,8 +452,7 @@ void pattern_extract(struct pattern *p, const char *line, struct text *to) {
 
 static void close_pattern(void *pattern) {
   struct pattern *p = pattern;
-  if (p->is_posix)
-    regfree(&p->posix);
+  pcre2_code_free(p->bytes);
   pcre2_match_context_free(p->limits);
   pcre2_match_data_free(p->data);
   pcre2_code_free(p->utf8);
@@ -479,9 +460,9 @@ static void close_pattern(void *pattern) {
   text_free(&p->rest);
 }
 
-static bool compile_perl(struct pattern *p) {
-  PCRE2_SPTR source = (PCRE2_SPTR)with_perl_anchors(p->loaded->arena, p->source);
-  const size_t length = strlen((const char *)source);
+static bool compile(struct pattern *p) {
+  PCRE2_SPTR source = (PCRE2_SPTR)p->source;
+  const size_t length = strlen(p->source);
   int error;
   PCRE2_SIZE offset;
   p->latin1 = pcre2_compile(source, length, PCRE2_UCP, &error, &offset, NULL);
@@ -499,6 +480,12 @@ static bool compile_perl(struct pattern *p) {
   if (p->data == NULL || p->limits == NULL)
     arena_fail(p->loaded->arena);
   pcre2_set_heap_limit(p->limits, HEAP_KIB);
+  p->bytes = p->is_posix ? pcre2_compile(source, length, 0, &error, &offset, NULL) : NULL;
+  if (p->bytes != NULL) {
+    pcre2_pattern_info(p->bytes, PCRE2_INFO_SIZE, &p->n_workspace);
+    p->n_workspace *= STATE_INTS;
+    p->workspace = ARENA_ARRAY(p->loaded->arena, p->n_workspace, int);
+  }
   return true;
 }
 
@@ -507,25 +494,16 @@ struct pattern *pattern_compile(struct loaded *l, enum option option, const char
   *p = (struct pattern){.loaded = l, .option = options_entry(option)->name, .source = source};
   text_init(&p->rest, l->budget, BUDGET_OTHER);
   arena_at_close(l->arena, close_pattern, p);
-  const char *anchor = find_gnu_anchor(source);
-  const int status = has_perl_syntax(source) || (anchor != NULL && WHOLE_LINE == 0)
-                         ? REG_BADPAT
-                         : regcomp(&p->posix, source, REG_EXTENDED);
-  if (status == REG_ESPACE)
-    arena_fail(l->arena);
-  p->is_posix = status == 0;
-  if (p->is_posix) {
-    p->n_groups = (uint32_t)p->posix.re_nsub;
-    p->posix_group = ARENA_ARRAY(l->arena, p->n_groups + 1, regmatch_t);
-  } else if (anchor != NULL && has_escaped_letter(source)) { /* \<\d+\> may mean <7> */
-    loaded_fail(l, EXIT_INVALID,
-                "--%s '%.200s' is no POSIX expression, so %.2s is ambiguous; write \\b, ^ or $ "
-                "for a boundary, or %c for the character",
-                p->option, source, anchor, anchor[1]);
+  p->is_posix = !has_perl_syntax(source);
+  for (const char *c = source; *c != '\0'; c = end_of_item(c) + 1)
+    if (advice_on(p, c) != NULL) {
+      loaded_fail(l, EXIT_INVALID,
+                  "--%s '%.200s' is ambiguous: POSIX and Perl read %.*s differently; %s",
+                  p->option, source, (int)(end_of_item(c) + 1 - c), c, advice_on(p, c));
+      return NULL;
+    }
+  if (!compile(p))
     return NULL;
-  } else if (!compile_perl(p)) {
-    return NULL;
-  }
   p->group = ARENA_ARRAY(l->arena, p->n_groups + 1, struct pattern_match);
   p->is_exclusion = !p->is_posix && strstr(source, "(?!") != NULL && pattern_matches(p, "");
   return p;

@@ -1,4 +1,4 @@
-/* patterns.h - the regular expressions of an option, in POSIX's extended syntax or in Perl's.
+/* patterns.h - the regular expressions of an option, in Perl's syntax.
  *
  * A match that cannot be decided is never taken for a failed one: the functions report it, and
  * jump to the guard of the model's arena.

@@ -10,6 +10,7 @@
 #include "options/options.h"
 
 #include "base/arena.h"
+#include "base/capture.h"
 #include "ts/claim.h"
 
 #include <string.h>
@@ -182,9 +183,7 @@ uint64_t spin_number(const struct spin *, enum spin_setting, uint64_t otherwise)
  * Spin's warnings go to standard output. */
 struct spin_messages {
   struct options *o;
-  FILE *stream;
-  char *text;
-  size_t size;
+  struct capture held;
 };
 
 /* The struct must not move until one of the other two functions is called. */

@@ -58,15 +58,12 @@ uint64_t spin_number(const struct spin *s, enum spin_setting setting, uint64_t o
 /* If there is no memory to hold them, they go to standard error at once. */
 void spin_messages_hold(struct spin_messages *m, struct options *o) {
   *m = (struct spin_messages){.o = o};
-  m->stream = open_memstream(&m->text, &m->size);
-  o->messages = m->stream != NULL ? m->stream : stderr;
+  o->messages = capture_open(&m->held) ? m->held.out : stderr;
 }
 
 char *spin_messages_take(struct spin_messages *m) {
   m->o->messages = stderr;
-  if (m->stream != NULL)
-    fclose(m->stream);
-  return m->text;
+  return capture_close(&m->held);
 }
 
 void spin_messages_release(struct spin_messages *m, bool fine, bool warns) {

@@ -107,20 +107,15 @@ static void write_page(void *context, FILE *out) {
 /* The chart's title is like "model.pml: assertion: x < 3 (model.pml:7) after 4 steps". */
 static void write_svg(void *context, FILE *out) {
   struct printer *s = context;
-  char *sentence = NULL;
-  size_t size = 0;
-  FILE *to = open_memstream(&sentence, &size);
-  if (to == NULL)
-    return;
-  if (s->run->error->kind == SEARCH_NO_ERROR)
-    fprintf(to, "a run, %s", origin_of(s));
-  else
-    outcome_print_message(&s->outcome, to);
-  const bool ok = fclose(to) == 0;
   struct arena *arena = s->run->loaded->arena;
+  char *message = s->run->error->kind == SEARCH_NO_ERROR
+                      ? NULL
+                      : outcome_text(&s->outcome, outcome_print_message);
   const char *title =
-      arena_printf(arena, "%s: %s", s->run->loaded->path, ok ? sentence : "a counterexample");
-  free(sentence);
+      message != NULL
+          ? arena_printf(arena, "%s: %s", s->run->loaded->path, message)
+          : arena_printf(arena, "%s: a run, %s", s->run->loaded->path, origin_of(s));
+  free(message);
   struct sequence_pen pen = sequence_svg(out, title);
   pen.filter = s->filter;
   page_mark_ending(&s->outcome, arena, &pen);

@@ -2,6 +2,7 @@
  * format.h. */
 #include "lang/ltl/format.h"
 
+#include "base/capture.h"
 #include "base/graphviz.h"
 
 #include <ctype.h>
@@ -105,15 +106,12 @@ void format_text(FILE *out, const struct format_automaton *a) {
 
 /* Prints a label with the escapes needed inside a quoted DOT string. */
 static void print_quoted(FILE *out, const struct format_automaton *a, struct label l) {
-  char *text = NULL;
-  size_t length = 0;
-  FILE *memory = open_memstream(&text, &length);
-  if (memory == NULL)
-    return;
-  print_label(memory, a, l, false);
-  fclose(memory);
-  graphviz_print(out, text);
-  free(text);
+  struct capture label;
+  if (capture_open(&label))
+    print_label(label.out, a, l, false);
+  if (capture_close(&label) != NULL)
+    graphviz_print(out, label.text);
+  capture_free(&label);
 }
 
 void format_dot(FILE *out, const struct format_automaton *a) {

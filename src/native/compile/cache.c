@@ -12,7 +12,7 @@
  */
 #include "native/compile/cache.h"
 
-#include "native/compile/file.h"
+#include "base/file.h"
 
 #include <dirent.h>
 #include <errno.h>

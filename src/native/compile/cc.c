@@ -14,9 +14,8 @@
  */
 #include "native/compile/cc.h"
 
-#include "native/compile/file.h"
-
 #include "base/clock.h"
+#include "base/file.h"
 #include "base/process.h"
 #include "base/system/object.h"
 

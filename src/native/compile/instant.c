@@ -144,14 +144,6 @@ static atomic_bool is_retired;
 /* Longer generated texts are compiled in a thread that can be abandoned. */
 #define INSTANT_LONG_TEXT   ((size_t)4 << 20)
 
-/* The generated code is known to be free of warnings only under libtcc 0.9.27. A warning that a
- * later version adds must not make a correct model fail. */
-#ifdef TCC_RELOCATE_AUTO
-#define INSTANT_WARNINGS "-Wall"
-#else
-#define INSTANT_WARNINGS "-w"
-#endif
-
 /* One compilation. Only link_job() follows the pointers to the caller's data. */
 struct job {
   struct unit unit;
@@ -223,8 +215,7 @@ static bool check_divisions(TCCState *tcc, const struct unit *unit, struct reaso
 static bool compile(TCCState *tcc, struct job *job) {
   const struct unit *unit = &job->unit;
   tcc_set_error_func(tcc, job, note_message);
-  tcc_set_options(tcc, unit->is_user_code ? "-w -fsigned-char"
-                                          : "-nostdlib -nostdinc " INSTANT_WARNINGS);
+  tcc_set_options(tcc, unit->is_user_code ? "-w -fsigned-char" : "-nostdlib -nostdinc -Wall");
   tcc_set_output_type(tcc, TCC_OUTPUT_MEMORY);
   for (uint32_t i = 0; i < 2 && unit->folder[i] != NULL; i++)
     tcc_add_include_path(tcc, unit->folder[i]);
@@ -235,16 +226,10 @@ static bool compile(TCCState *tcc, struct job *job) {
       tcc_add_symbol(tcc, "memmove", (const void *)memmove) < 0 ||
       tcc_add_symbol(tcc, "memset", (const void *)memset) < 0)
     return false;
-#ifndef TCC_RELOCATE_AUTO
-  if (tcc_compile_string(tcc, "char cairn_first_variable = 1;") != 0)
-    return false;
-#endif
   return compile_text(tcc, unit) && job->messages[0] == '\0';
 }
 
-#ifdef TCC_RELOCATE_AUTO
-/* Relocates the code into memory from the budget, and write-protects generated code. This is
- * for libtcc up to 0.9.27, which defines TCC_RELOCATE_AUTO. */
+/* Relocates the code into memory from the budget, and write-protects generated code. */
 static bool relocate(TCCState *tcc, const struct unit *unit, struct budget *budget,
                      struct instant_code *out, struct reason *why) {
   int bytes = tcc_relocate(tcc, NULL);
@@ -260,26 +245,6 @@ static bool relocate(TCCState *tcc, const struct unit *unit, struct budget *budg
     return false;
   return unit->is_user_code || mprotect(out->memory, out->bytes, PROT_READ | PROT_EXEC) == 0;
 }
-#else
-/* From version 0.9.28 on, libtcc allocates the code itself, and it lives as long as the state.
- * The variables lie between cairn_first_variable and the linker's symbol _end. */
-static bool relocate(TCCState *tcc, const struct unit *unit, struct budget *budget,
-                     struct instant_code *out, struct reason *why) {
-  const size_t claimed = 2 * strlen(unit->text);
-  if (!budget_claim(budget, BUDGET_CODE, claimed)) {
-    reason_limit(why, "the memory budget has no room for the compiled model");
-    return false;
-  }
-  out->state = tcc;
-  out->claimed = claimed;
-  if (tcc_relocate(tcc) < 0)
-    return false;
-  out->memory = tcc_get_symbol(tcc, "cairn_first_variable");
-  const uintptr_t begin = (uintptr_t)out->memory, end = (uintptr_t)tcc_get_symbol(tcc, "_end");
-  out->bytes = end - begin;
-  return begin != 0 && end > begin;
-}
-#endif
 
 /* Locks the mutex; end_job() unlocks it. After an error, libtcc keeps the labels of the
  * unfinished function in a global list, and the next compilation would follow it into freed
@@ -304,8 +269,6 @@ static void link_job(void *context) {
     if (!*job->done && job->unit.is_user_code)
       text_printf(&job->why->text, "it does not define %s", job->unit.symbol);
   }
-  if (job->out->state != NULL)
-    job->tcc = NULL;
   if (job->messages[0] != '\0' && job->why->text.length == 0)
     text_puts(&job->why->text, job->messages);
 }
@@ -392,12 +355,7 @@ bool instant_build(const struct unit *unit, struct budget *budget, struct instan
 }
 
 void instant_free(struct instant_code *code, struct budget *budget) {
-  if (code->state != NULL) {
-    pthread_mutex_lock(&instant_mutex);
-    tcc_delete(code->state);
-    pthread_mutex_unlock(&instant_mutex);
-    budget_return(budget, BUDGET_CODE, code->claimed);
-  } else if (code->memory != NULL) {
+  if (code->memory != NULL) {
     /* Restore the protection that the region had when it was mapped. */
     mprotect(code->memory, code->bytes, PROT_READ | PROT_WRITE);
     budget_unmap(budget, BUDGET_CODE, code->memory, code->bytes);

@@ -13,10 +13,6 @@ struct instant_code {
   void *memory; /* covers the variables; not writable, except for user code */
   size_t bytes;
   const void *symbol; /* address of the unit's exported structure */
-  /* If libtcc owns the code: its state, and the bytes claimed from the budget for it. `memory`
-   * then covers only the variables. Otherwise `state` is NULL. */
-  void *state;
-  size_t claimed;
 };
 
 /* False if Cairn was built without libtcc, or that is retired. */

@@ -10,8 +10,7 @@
  */
 #include "native/compile/load.h"
 
-#include "native/compile/file.h"
-
+#include "base/file.h"
 #include "base/guard.h"
 #include "base/system/object.h"
 #include "base/system/system.h"

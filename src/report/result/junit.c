@@ -2,9 +2,8 @@
 #include "report/result/junit.h"
 
 #include "report/format/outfile.h"
+#include "report/format/xml.h"
 #include "report/result/expected.h"
-
-#include "base/utf8.h"
 
 #include <stdlib.h>
 
@@ -21,25 +20,9 @@ static bool concerns(const struct test *t, const struct outcome_finding *f) {
   return f->property == t->property || (t->expectation != NULL && t->property == TS_NONE);
 }
 
-/* Writes escaped text. Characters that XML 1.0 forbids (control characters, and U+FFFE and
- * U+FFFF, whose UTF-8 is EF BF BE and EF BF BF) become the replacement character. */
-static void write_text(const char *text, FILE *out) {
-  for (const unsigned char *at = (const unsigned char *)text; *at != '\0';) {
-    const uint32_t length = utf8_length(at);
-    const bool is_forbidden = length == 3 && at[0] == 0xEF && at[1] == 0xBF && at[2] >= 0xBE;
-    if (strchr("&<>\"\t\n\r", *at) != NULL)
-      fprintf(out, "&#%u;", *at);
-    else if (length == 0 || *at < ' ' || is_forbidden)
-      fputs("&#xFFFD;", out);
-    else
-      fwrite(at, 1, length, out);
-    at += length == 0 ? 1 : length;
-  }
-}
-
 static void write_attribute(const char *name, const char *value, FILE *out) {
   fprintf(out, " %s=\"", name);
-  write_text(value, out);
+  xml_put(out, value, UINT32_MAX);
   fputc('"', out);
 }
 
@@ -61,10 +44,10 @@ static void write_findings(const struct outcome *run, const struct test *t, FILE
     if (!concerns(t, f))
       continue;
     fputs("\nvacuous: ", out);
-    write_text(f->text, out);
+    xml_put(out, f->text, UINT32_MAX);
     if (f->position.file != NULL) {
       fputs(" (", out);
-      write_text(f->position.file, out);
+      xml_put(out, f->position.file, UINT32_MAX);
       fprintf(out, ":%u)", f->position.line);
     }
   }
@@ -90,10 +73,10 @@ static void write_test(const struct outcome *run, const struct test *t, FILE *ou
     write_attribute("message", t->message, out);
     fputc('>', out);
   }
-  write_text(t->message, out);
+  xml_put(out, t->message, UINT32_MAX);
   if (t->trail_file != NULL) {
     fputs("; see ", out);
-    write_text(t->trail_file, out);
+    xml_put(out, t->trail_file, UINT32_MAX);
   }
   write_findings(run, t, out);
   fprintf(out, "</%s>\n    </testcase>\n", element);

@@ -8,6 +8,8 @@
 #include "report/trail/why.h"
 #include "ts/describe/value.h"
 
+#include "base/capture.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -143,16 +145,13 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
 void page_write(const struct page *page, struct arena *arena, FILE *out) {
   static const char mark[] = "@DATA@";
   const char *at = strstr(page_text, mark);
-  char *data = NULL;
-  size_t size = 0;
-  FILE *inner = open_memstream(&data, &size);
-  if (inner == NULL)
-    return;
-  write_data(page, arena, inner);
-  if (fclose(inner) == 0) {
+  struct capture data;
+  if (capture_open(&data))
+    write_data(page, arena, data.out);
+  if (capture_close(&data) != NULL) {
     fwrite(page_text, 1, (size_t)(at - page_text), out);
-    put_escaped(data, size, out);
+    put_escaped(data.text, data.size, out);
     fputs(at + strlen(mark), out);
   }
-  free(data);
+  capture_free(&data);
 }

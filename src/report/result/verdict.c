@@ -517,19 +517,11 @@ static void print_violated(const struct outcome *run, FILE *out) {
 }
 
 char *outcome_reason(const struct outcome *run) {
-  char *text = NULL;
-  size_t size = 0;
-  FILE *out = run->verdict == OUTCOME_INCONCLUSIVE || run->verdict == OUTCOME_REJECTED
-                  ? open_memstream(&text, &size)
-                  : NULL;
-  if (out == NULL)
+  if (run->verdict != OUTCOME_INCONCLUSIVE && run->verdict != OUTCOME_REJECTED)
     return NULL;
   if (run->result == NULL || run->reason != NULL)
-    fputs(run->reason == NULL ? "" : run->reason, out);
-  else
-    print_inconclusive(run, out);
-  fclose(out);
-  return text;
+    return strdup(run->reason == NULL ? "" : run->reason);
+  return outcome_text(run, print_inconclusive);
 }
 
 /* A finite counterexample does not depend on fairness. */

@@ -11,6 +11,7 @@
 #include "report/trail/sequence.h"
 
 #include "report/format/outfile.h"
+#include "report/format/xml.h"
 
 #include "report/trail/sequence_pen.h"
 
@@ -23,31 +24,6 @@
 #define SVG_TOP        70u  /* y of the first row */
 #define SVG_ROW        28u
 #define SVG_CHAR_WIDTH 7.3 /* width of a character, a little more than in most fonts */
-
-/* XML allows neither U+FFFE nor U+FFFF. */
-static bool is_noncharacter(const unsigned char *c) {
-  return c[0] == 0xEF && c[1] == 0xBF && c[2] >= 0xBE;
-}
-
-/* Writes at most `max_chars` characters of escaped text. Invalid UTF-8 and control characters
- * become the replacement character. */
-static void put(FILE *out, const char *text, uint32_t max_chars) {
-  uint32_t n = 0;
-  for (const unsigned char *c = (const unsigned char *)text; *c != '\0'; n++) {
-    const uint32_t length = utf8_length(c);
-    if (n + 1 == max_chars && c[length == 0 ? 1 : length] != '\0') {
-      fputs("…", out);
-      return;
-    }
-    if (length == 0 || *c < 32 || *c == 127 || is_noncharacter(c))
-      fputs("\xEF\xBF\xBD", out);
-    else if (*c == '&' || *c == '<' || *c == '>' || *c == '"')
-      fprintf(out, "&#%u;", *c);
-    else
-      fwrite(c, 1, length, out);
-    c += length == 0 ? 1 : length;
-  }
-}
 
 /* The chart, with the distance between its processes. */
 struct picture {
@@ -98,22 +74,22 @@ static void put_mark(FILE *out, const struct picture *p, uint32_t i) {
                          ? row->text
                          : arena_printf(p->chart->arena, "%s (%s)", row->text, row->remark);
   fputs("<g><title>", out);
-  put(out, text, UINT32_MAX);
+  xml_put(out, text, UINT32_MAX);
   fprintf(out, "</title><circle cx=\"%u\" cy=\"%u\" r=\"3.5\"/>", x, y);
   if (row->kind == SEQUENCE_RENDEZVOUS && row->to != TS_NONE) {
     const uint32_t to = x_of(p, row->to);
     fprintf(out, "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">", (x + to) / 2, y - 4);
-    put(out, text, chars_that_fit((x < to ? to - x : x - to) - 24));
+    xml_put(out, text, chars_that_fit((x < to ? to - x : x - to) - 24));
   } else {
     const bool is_beside = row->to != TS_NONE && row->to > row->column;
     fprintf(out, "<text x=\"%u\" y=\"%u\">", x + 9,
             !is_beside                   ? y + 4
             : row->kind == SEQUENCE_SEND ? y - 2
                                          : y + 11);
-    put(out, row->text, chars_that_fit(p->column - 16));
+    xml_put(out, row->text, chars_that_fit(p->column - 16));
     if (row->remark != NULL) {
       fputs("<tspan class=\"n\"> (", out);
-      put(out, row->remark, UINT32_MAX);
+      xml_put(out, row->remark, UINT32_MAX);
       fputs(")</tspan>", out);
     }
   }
@@ -136,7 +112,7 @@ static void put_row(FILE *out, const struct picture *p, uint32_t i, uint32_t wid
           : row->kind == SEQUENCE_ERROR ? "w p"
                                         : "w",
           x_of(p, 0) + 9, row->kind == SEQUENCE_CYCLE ? y_of(i) - 4 : y_of(i) + 4);
-  put(out, row->text, UINT32_MAX);
+  xml_put(out, row->text, UINT32_MAX);
   fputs("</text>\n", out);
 }
 
@@ -169,7 +145,7 @@ static void put_head(const struct sequence_pen *pen, const struct picture *p, ui
           "viewBox=\"0 0 %u %u\" font-family=\"ui-monospace, monospace\" "
           "font-size=\"12\">\n<title>",
           outfile_chart.prefix[0], width, height, width, height);
-  put(out, pen->title, UINT32_MAX);
+  xml_put(out, pen->title, UINT32_MAX);
   fputs("</title>\n<style>.n{fill:#777}.m{fill:none;stroke:#1560a8;stroke-width:1.5;"
         "marker-end:url(#a)}.x{fill:none;stroke:#c22}.d{stroke-dasharray:5 4}.w{fill:#c22}"
         ".l{stroke:#bbb}.p{font-weight:bold}"
@@ -179,13 +155,13 @@ static void put_head(const struct sequence_pen *pen, const struct picture *p, ui
         "</marker></defs>\n<rect width=\"100%\" height=\"100%\" fill=\"#fff\"/>\n"
         "<text x=\"10\" y=\"18\">",
         out);
-  put(out, pen->title, UINT32_MAX);
+  xml_put(out, pen->title, UINT32_MAX);
   fputs("</text>\n", out);
   for (uint32_t i = 0; i < p->chart->n_columns; i++) {
     const uint32_t x = x_of(p, i);
     fprintf(out, "<path class=\"l\" d=\"M%u %uV%u\"/><text class=\"p\" x=\"%u\" y=\"44\">", x,
             50u, height - 8, x - 6);
-    put(out, p->chart->name[i], chars_that_fit(p->column - 10));
+    xml_put(out, p->chart->name[i], chars_that_fit(p->column - 10));
     fputs("</text>\n", out);
   }
 }

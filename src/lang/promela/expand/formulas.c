@@ -13,6 +13,8 @@
 #include "lang/promela/expand/writer.h"
 #include "lang/promela/parse/parser.h"
 
+#include "base/capture.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -124,17 +126,15 @@ bool expand_is_invariant(const struct promela_expr *e) {
 
 /* The claim after its first line. */
 static const char *claim_text(struct expand_writer *w, const struct format_automaton *a) {
-  char *text = NULL;
-  size_t length = 0;
-  FILE *file = open_memstream(&text, &length);
-  if (file != NULL)
-    format_never(file, a);
-  const bool is_complete = file != NULL && fclose(file) == 0;
+  struct capture claim;
+  if (capture_open(&claim))
+    format_never(claim.out, a);
+  char *text = capture_close(&claim);
   arena_at_close(w->arena, free, text);
-  if (!is_complete)
+  if (text == NULL)
     arena_fail(w->arena);
   const size_t head = strcspn(text, "\n");
-  return arena_text(w->arena, text + head, length - head - 1);
+  return arena_text(w->arena, text + head, claim.size - head - 1);
 }
 
 /* The propositions become macros. False if the automaton would be too large. */

@@ -1,6 +1,6 @@
-/* file.h - reads and writes whole files, and treats a full disk as an ordinary failure. */
-#ifndef CAIRN_NATIVE_COMPILE_FILE_H
-#define CAIRN_NATIVE_COMPILE_FILE_H
+/* file.h - reads and writes that do not stop halfway, and temporary folders. */
+#ifndef CAIRN_BASE_FILE_H
+#define CAIRN_BASE_FILE_H
 
 #include "base/text.h"
 
@@ -8,12 +8,16 @@
  * sizes is reached (no signal is raised then), or anything else goes wrong. */
 bool file_write(int fd, const void *bytes, size_t n);
 
+/* Reads n bytes, or fewer at the end of the file. Returns their number, or -1 with errno set.
+ */
+int64_t file_read_bytes(int fd, void *to, size_t n);
+
 /* Appends the file to the text. False if it cannot be read, is longer than `max_bytes`, or
  * memory runs out. */
 bool file_read(int fd, size_t max_bytes, struct text *out);
 
 /* Creates a private temporary directory under $TMPDIR or /tmp, and appends its path to *path.
- * False if that fails. */
+ * False, with errno set, if that fails. */
 bool file_make_folder(struct text *path);
 
 /* Removes such a directory and its contents, without following symbolic links. */
