@@ -136,6 +136,7 @@ struct ts_mover {     /* one process's part of an action */
   bool may_meet;      /* an event that begins with it may have a rendezvous */
   bool is_exempt;     /* fairness does not apply to its process, or to this step */
   bool is_unfair;     /* its process, or the option that it opens, is marked `unfair` */
+  bool is_forced;     /* it is no choice: it is within a d_step, or tests a `where` */
   bool is_arrival;    /* under weak memory, a delayed store arrives; that is exempt */
   bool is_select; /* it counts in a `select` that is a loop or, as a TS_STATEMENT, ends it */
   uint16_t n_entered;   /* how many of the calls around it begin with it */

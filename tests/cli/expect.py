@@ -234,7 +234,7 @@ def check_the_example_models(t):
     if t.run("info", models / "order.pnml", status=None).returncode == 2:
         t.skip("this build reads no PNML")
     done = t.run("test", models, models / "stack.c")
-    assert re.search(r"\n(\d+) checks: \1 passed; 1 with a vacuous pass; 1 model lists no check\n",
+    assert re.search(r"\n(\d+) checks: \1 passed; 1 model lists no check\n",
                      done.stdout), done.stdout
 
 

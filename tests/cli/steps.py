@@ -133,7 +133,8 @@ def check_model_errors(t):
 
 
 def check_words_are_not_reserved(t):
-    decide(t, "byte old, unchanged; init { old = 1; unchanged = old }\nltl p { [] (old >= old(old) && unchanged(unchanged)) }", 2)
+    decide(t, "byte old, unchanged; init { old = 1; unchanged = old }\n"
+              "ltl p { [] (old >= old(old) && unchanged(unchanged)) }", 2)
     decide(t, "byte x; let old(v) = v + 1; init { x = old(x) }\nltl p { [] (old(x) > x) }", None)
     t.run("check", t.file("m.pml", "byte x; inline unchanged(v) { v++ } init { unchanged(x) }"))
 

@@ -236,10 +236,13 @@ static void print_untaken(const struct cycle *cycle, const struct steps *steps) 
                  n_shown = steps->is_unfolded || n < MAX_SHOWN ? n : MAX_SHOWN;
   for (uint32_t i = 0; i < n_shown; i++) {
     const struct untaken_option *o = &cycle->untaken.at[i];
-    fprintf(steps->out, "%*s%s%s%s never takes the option at %s:%u", indent, "",
+    fprintf(steps->out, "%*s%s%s%s never takes the %s at %s:%u", indent, "",
             style_on(steps->color, STYLE_NAME), o->process, style_off(steps->color),
-            steps_file(steps, o->position.file), o->position.line);
-    if (!o->is_value)
+            o->starved != NULL ? "step" : "option", steps_file(steps, o->position.file),
+            o->position.line);
+    if (cycle->stops)
+      fputs(", although it could", steps->out);
+    else if (!o->is_value)
       print_enabled(cycle, o->enabled, "it", steps->out);
     fprintf(steps->out, ":\n%*s%s\n", indent + 2, "", o->statement);
   }
@@ -301,7 +304,8 @@ static void print_blocked(const struct cycle *cycle, const struct steps *steps) 
   waiters_print_idle(&cycle->resting, NULL, steps, indent);
 }
 
-/* The blocked processes come last, since they may be many. */
+/* A screen may have room only for the first lines. So the conditions of stated fairness and the
+ * blocked processes, which may be many, follow the advice. */
 void cycle_print(const struct cycle *cycle, const struct steps *steps) {
   const int indent = steps->number_width + 2;
   const uint32_t n_moving = cycle->moving.n;
@@ -314,18 +318,24 @@ void cycle_print(const struct cycle *cycle, const struct steps *steps) {
                              : "");
   steps_propositions(steps, "throughout: ", cycle->values, cycle->constant);
   met_premises_print(&cycle->premises, steps);
-  if (n_moving > 0)
-    met_conditions_print(&cycle->conditions, steps);
   if (cycle->n_idle == 0 && n_moving > 0)
     fprintf(steps->out, "%*severy process moves\n", indent + 2, "");
   else if (n_moving > 0)
     fprintf(steps->out, "%*sonly %s move%s\n", indent + 2, "", roster_text(&cycle->moving).at,
             n_moving == 1 ? "s" : "");
+  const bool is_stated = steps->ts->shape->fairness != NULL;
+  if (is_stated && cycle->advice != NULL) {
+    print_advice(cycle->advice, steps);
+    fprintf(steps->out, "%*sthe stated fairness permits this run:\n", indent, "");
+  }
+  if (n_moving > 0)
+    met_conditions_print(&cycle->conditions, steps);
   for (uint32_t i = 0; i < cycle->n_idle; i++)
     if (!cycle->idle[i].is_waiter)
       print_idlers(cycle, &cycle->idle[i], steps);
   print_untaken(cycle, steps);
-  print_advice(cycle->advice, steps);
+  if (!is_stated)
+    print_advice(cycle->advice, steps);
   print_blocked(cycle, steps);
 }
 

@@ -85,8 +85,7 @@ bool steps_is_deadlocked(const struct ts *ts, const struct ts_edge *edge, const 
 
 const char *steps_statement(const struct ts_shape *shape, const struct ts_mover *m) {
   if (shape->product_of != NULL && m == shape->action[shape->n_actions - 1].mover)
-    return shape->product_of->assumes_fairness ? "(the run stops here)"
-                                               : "(no process can move)";
+    return shape->product_of->assumes_fairness ? m->text : "(no process can move)";
   const char *text = m->text == NULL ? "" : m->text;
   return *text == '\0' && has_statements(shape) ? VALUE_ENDED : text;
 }

@@ -1,7 +1,8 @@
 /* untaken.c - finds the options that a cycle never takes. See untaken.h.
  *
  * A *candidate* is a statement that some event of a state in the cycle executes, at a location
- * that the cycle only leaves by other statements. Many have nothing to do with the property, so
+ * that the cycle only leaves by other statements. If the model states its fairness, so is the
+ * next statement of a process that never moves. Many have nothing to do with the property, so
  * short searches from the cycle select those that let a constant proposition change. They run
  * in the model without its claim, and nothing here affects a verdict.
  *
@@ -55,6 +56,7 @@ struct survey {
   uint64_t work, random;
   uint64_t constant, letter;   /* the constant propositions, and their values */
   struct pair_map taken, left; /* by the cycle: (process, statement) and (process, location) */
+  struct pair_map moved;       /* the processes that move in the cycle */
   struct pair_map numbers;     /* finds candidates by (process, statement) */
   struct candidate candidate[MAX_CANDIDATES];
   uint32_t n_candidates;
@@ -66,6 +68,7 @@ struct survey {
   uint64_t executed;            /* candidates, by the latest event */
   bool only_counts;             /* the latest event does nothing but count in a select */
   struct details_select select; /* belongs to the statement being visited */
+  bool is_first;                /* that statement begins its event */
 };
 
 /* ---- statements ---- */
@@ -96,6 +99,7 @@ static void add(struct arena *arena, struct pair_map *set, uint64_t a, uint64_t 
 static void note_taken(struct survey *s, const struct ts_mover *m) {
   add(s->arena, &s->taken, m->component, statement_of(s, m));
   add(s->arena, &s->left, m->component, location_of(s, m));
+  add(s->arena, &s->moved, m->component, 0);
 }
 
 static void note_executed(struct survey *s, const struct ts_mover *m) {
@@ -103,11 +107,16 @@ static void note_executed(struct survey *s, const struct ts_mover *m) {
   s->executed |= i == PAIR_MAP_NONE ? 0 : UINT64_C(1) << i;
 }
 
+static bool is_passed_over(const struct survey *s, const struct ts_mover *m) {
+  if (has(&s->moved, m->component, 0))
+    return !m->is_forced && has(&s->left, m->component, location_of(s, m));
+  return s->is_first && s->model->shape->fairness != NULL;
+}
+
 static void note_enabled(struct survey *s, const struct ts_mover *m) {
   const uint64_t statement = statement_of(s, m);
-  if (!m->is_unfair && has(&s->left, m->component, location_of(s, m)) &&
-      !has(&s->taken, m->component, statement) && !has(&s->numbers, m->component, statement) &&
-      s->n_candidates < MAX_CANDIDATES) {
+  if (!m->is_unfair && is_passed_over(s, m) && !has(&s->taken, m->component, statement) &&
+      !has(&s->numbers, m->component, statement) && s->n_candidates < MAX_CANDIDATES) {
     pair_map_add(s->arena, &s->numbers, m->component, statement, s->n_candidates);
     s->candidate[s->n_candidates++] = (struct candidate){m, s->select, 0};
   }
@@ -152,6 +161,7 @@ static void visit_event(struct survey *s, const uint8_t *state, uint32_t length,
     if (s->select.slot != 0 && !details_is_written(s->details, i))
       continue;
     s->only_counts = false;
+    s->is_first = i == 0;
     for (uint32_t k = 0; a < shape->n_actions && k < shape->action[a].n_movers; k++) {
       const struct ts_mover *m = &shape->action[a].mover[k];
       if (m->component != TS_NONE && m->position.file != NULL && !m->is_exempt)
@@ -334,6 +344,15 @@ static uint64_t find_untaken(struct survey *s, bool are_all_constant) {
   }
 }
 
+/* True if no other statement leaves its location. */
+static bool is_only_statement(const struct survey *s, const struct ts_mover *m) {
+  const struct ts_notes *notes = ts_notes(s->model->shape);
+  for (uint32_t i = 0; i < notes->n_statements; i++)
+    if (i != m->statement && notes->statement[i].from == location_of(s, m))
+      return false;
+  return has_statements(s);
+}
+
 static struct untaken describe(const struct survey *s, uint64_t selected) {
   const struct ts_shape *shape = s->model->shape;
   struct untaken all = {0};
@@ -346,9 +365,13 @@ static struct untaken describe(const struct survey *s, uint64_t selected) {
       details_select_text(shape, m, s->candidate[i].select, text);
     else
       steps_mover_text(shape, m, steps_statement(shape, m), text, sizeof text);
-    *ARENA_PUSH(s->arena, &all) = (struct untaken_option){
-        steps_mover(shape, m), arena_printf(s->arena, "%s", text), m->position,
-        s->candidate[i].enabled, s->candidate[i].select.slot != 0};
+    *ARENA_PUSH(s->arena, &all) =
+        (struct untaken_option){.process = steps_mover(shape, m),
+                                .statement = arena_printf(s->arena, "%s", text),
+                                .position = m->position,
+                                .enabled = s->candidate[i].enabled,
+                                .is_value = s->candidate[i].select.slot != 0,
+                                .starved = is_only_statement(s, m) ? m->owner : NULL};
   }
   return all;
 }

@@ -15,6 +15,8 @@ struct untaken_option {
   uint32_t enabled; /* the number of the cycle's states in which it is enabled */
   bool is_value; /* a value of a select that is a loop, so `enabled` also counts states beside
                     the cycle */
+  const struct ts_owner
+      *starved; /* its process, if that has no other statement here; or NULL */
 };
 
 struct untaken {

@@ -182,8 +182,8 @@ static bool explain_cycle(const struct ts *ts, const struct search_trail *trail,
     return false;
   if (blame->values != NULL)
     cycle->constant &= blamed_propositions(ts, blame);
-  if ((cycle->excluded_by == SEARCH_UNFAIR || ts->shape->fairness != NULL) &&
-      cycle->moving.n > 0)
+  if ((cycle->excluded_by == SEARCH_UNFAIR && cycle->moving.n > 0) ||
+      ts->shape->fairness != NULL)
     cycle->untaken = untaken_find(ts, trail, cycle->constant, budget, arena);
   cycle->advice = unfairness_advise(ts->shape, cycle, arena);
   return true;

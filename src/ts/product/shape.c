@@ -178,6 +178,7 @@ static void make_slots(struct arena *arena, struct ts_shape *p, const struct ts_
 /* The system's actions, followed by the stutter step. */
 static void make_actions(struct arena *arena, struct ts_shape *p, const struct ts_shape *s) {
   static const struct ts_mover stutter = {.name = "claim", .text = "(the system has ended)"};
+  static const struct ts_mover stop = {.name = "system", .text = "(the run stops here)"};
   struct ts_action *action = ARENA_ARRAY(arena, s->n_actions + 1u, struct ts_action);
   for (uint32_t i = 0; i < s->n_actions; i++) {
     struct ts_mover *mover = ARENA_ARRAY(arena, s->action[i].n_movers + 1u, struct ts_mover);
@@ -187,7 +188,8 @@ static void make_actions(struct arena *arena, struct ts_shape *p, const struct t
     }
     action[i] = (struct ts_action){s->action[i].n_movers, mover};
   }
-  action[s->n_actions] = (struct ts_action){1, &stutter};
+  action[s->n_actions] =
+      (struct ts_action){1, p->product_of->assumes_fairness ? &stop : &stutter};
   p->action = action;
   p->n_actions++;
 }
