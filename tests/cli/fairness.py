@@ -269,6 +269,27 @@ def check_a_stop_is_shown(t):
     assert "'unfair' permits that" in said and "If so" not in said, said
 
 
+def check_advice_names_only_what_would_help(t):
+    said = report(t, """bool done, other, ready;
+active proctype idle() { other = true }
+active proctype P() { end: do
+  :: fair d_step { !ready -> ready = true }
+  :: other = !other
+  :: d_step { ready -> done = true }
+  od }""" + FINISHES)
+    assert "the option at line 6 is taken in the end? If so, begin it with ':: fair'" in said, said
+    assert "unfair to" not in said and said.index("hint:") < said.index("the stated fairness permits"), said
+
+
+def check_no_advice_within_a_d_step(t):
+    said = report(t, """bool done, on;
+active fair proctype P() { do
+  :: d_step { on = false; if :: on -> done = true :: else fi }
+  :: unfair d_step { on = true; if :: on -> done = true :: else fi }
+  od }""" + FINISHES)
+    assert "If so" not in said, said
+
+
 def check_a_mark_that_is_never_enabled(t):
     text = "bool done; active fair proctype P() { if :: any (i : 0 .. 1) fair i > %d :: skip fi; done = true }"
     for least, warns in (0, False), (1, True):
