@@ -16,7 +16,7 @@ driver_lib = static_library('driver', files(
   'output/outputs.c', 'output/print.c', 'output/rerun.c', 'output/screen.c', 'output/target.c',
   'plan/expect.c', 'plan/external.c', 'plan/net_plan.c', 'plan/plan.c', 'plan/stages.c', 'plan/threads.c',
   'schedule/activities.c', 'schedule/beside.c', 'schedule/bounded.c', 'schedule/cores.c', 'schedule/cpu.c',
-  'schedule/nets.c', 'schedule/plain.c', 'schedule/probes.c', 'schedule/rounds.c', 'schedule/slices.c',
+  'schedule/nets.c', 'schedule/plain.c', 'schedule/probes.c', 'schedule/restarts.c', 'schedule/rounds.c', 'schedule/slices.c',
   'schedule/schedule.c', 'schedule/symbolic.c', 'schedule/turns.c', 'schedule/waiting.c',
   'symbolic/finding.c', 'symbolic/net_results.c', 'symbolic/results.c', 'symbolic/session.c',
   'vacuity/conditions.c', 'vacuity/vacuity.c',

@@ -8,7 +8,8 @@ endforeach
 embedded += custom_target('users_prologue_text', input: ['embed.py', 'compile/users.inc'], output: 'users_prologue_text.c',
   command: [python, '@INPUT0@', 'users_prologue', '@INPUT1@', '@OUTPUT@', 'native/compile/users.h'])
 # These run during the search. The interpreter reserves megabytes of stack in each call, and uses little of it.
-native_hot = static_library('native_hot', files('native.c', 'fragments.c', 'journal.c', 'untracked.c', 'interpret/fixed.c',
+native_hot = static_library('native_hot', files('native.c', 'fragments.c', 'journal.c', 'untracked.c', 'untracked_chunks.c', 'untracked_names.c',
+  'untracked_ranges.c', 'interpret/fixed.c',
   'interpret/instances.c', 'interpret/interpret.c', 'interpret/view.c'), include_directories: include,
   c_args: cc.get_supported_arguments('-fno-stack-clash-protection', '-fno-stack-check', '-fno-strict-aliasing'),
   dependencies: external, build_by_default: false)

@@ -2,19 +2,12 @@
 #ifndef CAIRN_NATIVE_UNTRACKED_H
 #define CAIRN_NATIVE_UNTRACKED_H
 
-#include "native/compile/users.h"
 #include "native/journal.h"
+#include "native/untracked_ranges.h"
 
 #include "ts/memory.h"
 
-struct imports;
 struct untracked;
-
-/* Reports memory to be watched besides the code's static variables, or with add == 0 memory to
- * be excluded. */
-typedef void untracked_regions(void (*report)(void *context, const void *at, size_t bytes,
-                                              int add),
-                               void *context);
 
 /* Records the contents of the memory as the initial ones, in the model's arena. The journal may
  * be NULL. */

@@ -1,5 +1,8 @@
-/* bounded.c - see bounded.h. Bounds are examined at amounts of work that depend only on counts,
- * so equal runs stop at the same state. */
+/* bounded.c - see bounded.h.
+ *
+ * A search knows nothing of its bounds. It calls may_go_on() in its pauses, and is told at
+ * which work to call again. That depends only on counts, so equal runs stop at the same state.
+ */
 #include "driver/schedule/bounded.h"
 
 #include "driver/symbolic/session.h"
@@ -9,21 +12,13 @@
 
 #include <assert.h>
 
-enum {
-  COST_WORK = 64,     /* the work between two looks at the cost, each as dear as an event */
-  SHORT_STATES = 512, /* the states of the shortest search among restarts */
-  STATE_COST = 10000, /* such a search may have this cost for each state */
-  /* Of opening a search, and what each action of the model adds. */
-  OPENING_COST = 200000,
-  ACTION_COST = 200,
-  MIN_OPENING_COST = 2000, /* however tests scale it, since it takes that time all the same */
-  SEED_STEP = 1 << 16      /* between two restarts */
-};
+/* The work between two looks at the cost, each of which is as dear as an event. */
+enum { COST_WORK = 64 };
 
-/* ---- one search ---- */
+/* ---- the pauses ---- */
 
-/* A search in a pause holds up the job, so it yields to a lack of memory and to answers. One on
- * another thread has a stop flag instead. */
+/* A search on the job's thread holds up the job, so it yields to a lack of memory and to
+ * answers. One on another thread has a stop flag instead. */
 static bool must_yield(const struct bounded *b) {
   if (b->sched == NULL)
     return clock_stop_requested();
@@ -33,51 +28,47 @@ static bool must_yield(const struct bounded *b) {
          session_has_answers(b->sched->sets);
 }
 
-/* The pause callback. While a search runs, its attempt has the result from which it continued.
- */
-static bool is_within(void *bounded, const struct search_stats *stats, uint64_t work,
-                      uint64_t *due) {
-  struct bounded *b = bounded;
+/* The work at which to look at the bounds again. It is `work` itself if the search has exceeded
+ * its bound on states. */
+static uint64_t next_look(struct bounded *b, const struct search_stats *stats, uint64_t work,
+                          bool is_first) {
   const struct attempt_bounds *most = &b->bounds;
-  if (work < *due)
-    return true;
+  if (is_first || work >= b->memory_due)
+    b->memory_due = b->sched != NULL ? work + tasks_watch_memory(b->sched->tasks) : UINT64_MAX;
+  if (is_first || work >= b->states_due)
+    b->states_due =
+        most->states > 0 ? work + bounded_work_to_exceed(most->states, stats) : UINT64_MAX;
+  const uint64_t cost_due = most->cost > 0 ? work + COST_WORK : UINT64_MAX;
+  return MIN_OF(cost_due, MIN_OF(b->memory_due, b->states_due));
+}
+
+/* While a search runs, its attempt still has the result from which it was continued. */
+static bool has_used_its_cost(const struct bounded *b, const struct search_stats *stats,
+                              uint64_t work) {
   const struct attempt *a = b->run.attempt;
   const struct ts_shape *shape = a->system.ts->shape;
-  if (*due == 0 || work >= b->watch)
-    b->watch = b->sched != NULL ? work + tasks_watch_memory(b->sched->tasks) : UINT64_MAX;
-  if (*due == 0 || work >= b->count)
-    b->count =
-        most->states > 0 ? work + bounded_work_to_exceed(most->states, stats) : UINT64_MAX;
-  *due = MIN_OF(b->watch, b->count);
-  if (most->cost > 0)
-    *due = MIN_OF(*due, work + COST_WORK);
-  const uint64_t cost =
-      search_cost(shape, stats, work) - search_cost(shape, &a->result.stats, a->result.work);
-  const uint64_t steps = most->steps + most->steps_per_state * stats->stored;
-  return *due > work && (most->steps == 0 || stats->inner.steps < steps) &&
-         (most->cost == 0 || cost < most->cost) && !must_yield(b);
+  const uint64_t before = search_cost(shape, &a->result.stats, a->result.work);
+  return b->bounds.cost > 0 && search_cost(shape, stats, work) - before >= b->bounds.cost;
+}
+
+static bool has_used_its_steps(const struct attempt_bounds *most,
+                               const struct search_stats *stats) {
+  return most->steps > 0 &&
+         stats->inner.steps >= most->steps + most->steps_per_state * stats->stored;
+}
+
+/* The callback of struct search_pause_options. *due is 0 in the first pause. */
+static bool may_go_on(void *bounded, const struct search_stats *stats, uint64_t work,
+                      uint64_t *due) {
+  struct bounded *b = bounded;
+  if (work < *due)
+    return true;
+  *due = next_look(b, stats, work, *due == 0);
+  return *due > work && !has_used_its_steps(&b->bounds, stats) &&
+         !has_used_its_cost(b, stats, work) && !must_yield(b);
 }
 
 /* ---- restarts ---- */
-
-uint64_t bounded_opening_cost(const struct ts_shape *shape) {
-  const uint64_t cost =
-      scale_threshold(OPENING_COST + (uint64_t)ACTION_COST * shape->n_actions);
-  return MAX_OF(cost, MIN_OPENING_COST);
-}
-
-static uint64_t luby(uint64_t n) {
-  assert(n > 0);
-  while (n & (n + 1))
-    n -= (UINT64_MAX >> __builtin_clzll(n)) / 2;
-  return n / 2 + 1;
-}
-
-/* What the restarts may still spend on the next search, once that is open. */
-static uint64_t cost_left(const struct bounded *b, uint64_t opening) {
-  const uint64_t spent = b->run.spent.cost + b->restarts.overhead + opening;
-  return b->restarts.cost > spent ? b->restarts.cost - spent : 0;
-}
 
 /* True if the last search has ended at a bound of its own, with nothing for the job to take. */
 static bool is_fruitless(const struct bounded *b) {
@@ -89,44 +80,25 @@ static bool is_fruitless(const struct bounded *b) {
          a->riders.refuted == 0;
 }
 
-static bool has_time_left(const struct bounded *b, uint64_t opening) {
-  if (clock_stop_requested() || must_yield(b) ||
-      (b->run.deadline > 0 && clock_now() >= b->run.deadline))
-    return false;
-  return b->restarts.end > 0 ? clock_now() < b->restarts.end : cost_left(b, opening) > 0;
+static bool is_cut_off(const struct bounded *b) {
+  return clock_stop_requested() || must_yield(b) ||
+         (b->run.deadline > 0 && clock_now() >= b->run.deadline);
 }
 
-/* Sets the order of the next restart, and returns its number of states.
- *
- * Among many independent components, a random run hardly ever returns to a state. One that
- * prefers newly enabled actions stays with a few components, and soon closes a cycle. So most
- * restarts of a search for cycles are of that kind. They get more states, since each wrong
- * guess of the claim takes one for every enabled event. */
-static uint64_t choose_restart(const struct bounded *b, struct search_options *search) {
-  enum { GROUP = 4, RAREST_FACTOR = 2 };
-  const uint64_t group = search->engine != NULL ? GROUP : 1;
-  const uint64_t n = b->restarts.next - 1;
-  const bool is_shuffled = n % group == group - 1;
-  search->order.siblings = is_shuffled ? SEARCH_SHUFFLED : SEARCH_RAREST;
-  return scale_threshold(SHORT_STATES) * luby(1 + n / group) *
-         (is_shuffled ? 1 : RAREST_FACTOR);
-}
-
+/* All searches of the sequence use the one attempt. */
 static void run_restarts(struct bounded *b) {
   struct attempt *a = b->run.attempt;
-  const uint64_t opening = bounded_opening_cost(a->plan->loaded->ts->shape);
+  const struct ts_shape *shape = a->plan->loaded->ts->shape;
   const uint64_t seed = a->search.seed;
   do {
-    const uint64_t states = choose_restart(b, &a->search);
-    b->bounds = (struct attempt_bounds){.states = states, .cost = states * STATE_COST};
-    if (b->restarts.cuts_last)
-      b->bounds.cost = MIN_OF(b->bounds.cost, cost_left(b, opening) + 1);
-    a->search.pause.ticks = attempt_ticks(b->bounds.cost);
-    a->search.seed = seed + b->restarts.next++ * SEED_STEP;
+    const struct restarts_bounds most =
+        restarts_take(&b->restarts, shape, b->run.spent.cost, seed, &a->search);
+    b->bounds = (struct attempt_bounds){.states = most.states, .cost = most.cost};
+    a->search.pause.ticks = attempt_ticks(most.cost);
     attempt_clear_result(a);
     job_run_search(&b->run);
-    b->restarts.overhead += opening;
-  } while (is_fruitless(b) && has_time_left(b, opening));
+  } while (is_fruitless(b) && !is_cut_off(b) &&
+           restarts_go_on(&b->restarts, shape, b->run.spent.cost));
 }
 
 /* ---- the steps ---- */
@@ -137,7 +109,7 @@ bool bounded_begin(struct scheduler *sched, struct bounded *b) {
   b->sched = sched;
   request->is_tentative = true;
   request->pause =
-      (struct search_pause_options){.call = is_within, .context = b, .ticks = b->bounds.ticks};
+      (struct search_pause_options){.call = may_go_on, .context = b, .ticks = b->bounds.ticks};
   return job_run_begin(sched->job, &b->run);
 }
 
@@ -152,7 +124,7 @@ void bounded_end(struct scheduler *sched, struct bounded *b) {
   assert(b->sched == sched && b->run.attempt == sched->tasks->active);
   while (!job_run_end(sched->job, &b->run)) {
     if (b->restarts.next > 0)
-      b->restarts.next--; /* the last seed has led to something */
+      b->restarts.next--; /* the same seed again */
     if (!bounded_begin(sched, b))
       return;
     bounded_run(b);
@@ -174,6 +146,8 @@ struct job_spent bounded_search(struct scheduler *sched, struct job_request requ
   return b.run.spent;
 }
 
+/* The memory of embedded C belongs to the paused leader, and is saved meanwhile. If the budget
+ * has no room for that, there is no search. */
 void bounded_nest(struct scheduler *sched, struct bounded *b) {
   assert(sched->tasks->leader != NULL && b->run.request.role == ATTEMPT_NESTED);
   const struct ts *paused = sched->tasks->leader->system.ts;

@@ -1,8 +1,19 @@
 /* bounded.h - searches with a bound on their states or cost. They are *tentative*: reaching the
- * bound leaves the task open. */
+ * bound leaves the task open.
+ *
+ * First searches, probes and turns are all of this kind. Each takes three steps:
+ *
+ *   bounded_begin()  opens the attempt, or continues a suspended one    on the job's thread
+ *   bounded_run()    searches until a result or a bound                 on any thread
+ *   bounded_end()    hands the result to the job, or suspends it        on the job's thread
+ *
+ * Only beside.c takes them one by one. To add a kind of bound, give it a member in struct
+ * attempt_bounds and a test in may_go_on().
+ */
 #ifndef CAIRN_DRIVER_SCHEDULE_BOUNDED_H
 #define CAIRN_DRIVER_SCHEDULE_BOUNDED_H
 
+#include "driver/schedule/restarts.h"
 #include "driver/schedule/scheduler.h"
 
 #include "base/bits.h"
@@ -16,25 +27,14 @@ struct attempt_bounds {
   bool spares_memory;              /* it also ends when suspended searches have to be freed */
 };
 
-/* Makes a search begin again and again with the next seed, until one has a result. Search n is
- * bounded by term n of the Luby sequence 1, 1, 2, 1, 1, 2, 4, ..., which gives each length the
- * same share of the sum. */
-struct bounded_restarts {
-  uint64_t next;     /* the number n of the next search; 0: there is only one */
-  uint64_t cost;     /* no search begins once all have had this cost */
-  bool cuts_last;    /* the last search does not exceed `cost` */
-  double end;        /* if not 0, this time ends the searches instead of `cost` */
-  uint64_t overhead; /* the cost of opening the searches so far */
-};
-
 /* One thread at a time owns it. It must not move between bounded_begin() and bounded_end(). */
 struct bounded {
   /* Set by the caller, with run.request. */
   struct attempt_bounds bounds;
-  struct bounded_restarts restarts;
+  struct restarts restarts;
   struct job_run run;
-  struct scheduler *sched; /* NULL while the search is on another thread */
-  uint64_t watch, count;   /* the work at which memory and states are examined next */
+  struct scheduler *sched;         /* NULL while the search is on another thread */
+  uint64_t memory_due, states_due; /* the work at which each is examined next */
 };
 
 /* A lower bound on the work needed to exceed `states` states; 0 if the search already has. */
@@ -44,11 +44,8 @@ static inline uint64_t bounded_work_to_exceed(uint64_t states,
   return seen > states ? 0 : states - seen + 1;
 }
 
-/* The cost of opening one search among restarts. */
-uint64_t bounded_opening_cost(const struct ts_shape *);
-
-/* The steps of job_run_begin(), job_run_search() and job_run_end(). The last also repeats the
- * search if that is needed. */
+/* The first returns false if the search cannot begin. The last repeats all three if the job
+ * asks for that, as when the model needs more process slots (job/restart.h). */
 bool bounded_begin(struct scheduler *, struct bounded *);
 void bounded_run(struct bounded *);
 void bounded_end(struct scheduler *, struct bounded *);

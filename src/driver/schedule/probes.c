@@ -84,7 +84,7 @@ static bool choose_restarts(const struct activity_slice *s, struct bounded *sear
   request->is_short = true;
   search->restarts.cost = s->cost;
   return s->phase == ACTIVITY_OVERTIME ||
-         s->cost > bounded_opening_cost(s->sched->plan->loaded->ts->shape);
+         s->cost > restarts_opening_cost(s->sched->plan->loaded->ts->shape);
 }
 
 /* A long probe never revises its first choices, so these start again and again. The slices of a
