@@ -339,6 +339,19 @@ void diag_each(const struct diag *diag, void (*report)(void *context, const stru
   }
 }
 
+static void keep_first_error(void *first, const struct diag_item *item) {
+  struct diag_item *kept = first;
+  if (kept->text == NULL && strcmp(item->severity, "error") == 0)
+    *kept = *item;
+}
+
+struct diag_item diag_first_error(const struct diag *diag) {
+  struct diag_item first = {0};
+  if (diag != NULL)
+    diag_each(diag, keep_first_error, &first);
+  return first;
+}
+
 static void print_line(void *context, const struct diag_item *item) {
   FILE *out = context;
   if (item->file != NULL) {

@@ -56,6 +56,9 @@ struct diag_item {
 void diag_each(const struct diag *, void (*report)(void *context, const struct diag_item *),
                void *context);
 
+/* The first error. Its text is NULL if there is none, or the list is NULL. */
+struct diag_item diag_first_error(const struct diag *);
+
 /* One line for each, as compilers write them: "bakery.dve:12:7: error: unknown variable". */
 void diag_print_lines(const struct diag *, FILE *);
 

@@ -296,7 +296,7 @@ static void test_vacuity(struct driver *d) {
 static void finish(struct driver *d) {
   struct attempt *shown = summarise(d);
   if (shown == NULL) {
-    if (strstr(d->outcome->reason, SYSTEM_TOO_LARGE) == NULL) /* the verdict says that */
+    if (!d->summary.blames_claim) /* the verdict says that */
       loaded_fail(&d->loaded, 3, "%s", d->outcome->reason);
     expect_judge(&d->plan, d->summary.answer, d->summary.n_answers, d->outcome);
     return;

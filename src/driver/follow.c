@@ -8,32 +8,18 @@
 #include "driver/attempt/swarm.h"
 #include "driver/job/sharing.h"
 
-#include "base/capture.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
 
-#include <stdlib.h>
-
 /* The messages of this rank are not shown, so the failure has the first error in the model. */
 static void fail_as_blank(const struct job *job, struct cluster_failure *failure) {
-  const struct diag *diag = job->plan->loaded->diag;
-  struct capture lines = {0};
-  if (diag != NULL && capture_open(&lines))
-    diag_print_lines(diag, lines.out);
-  char *text = capture_close(&lines);
+  const struct diag_item first = diag_first_error(job->plan->loaded->diag);
   cluster_fail(failure,
                job->blank.verdict == OUTCOME_REJECTED ? EXIT_INVALID : EXIT_INCONCLUSIVE,
-               job->blank.reason);
-  for (char *rest = text, *line;
-       text != NULL && (line = strtok_r(rest, "\n", &rest)) != NULL;) {
-    const char *mark = strstr(line, "error: ");
-    if (mark != NULL) {
-      snprintf(failure->why, sizeof failure->why, "%.*s%s", (int)(mark - line), line,
-               mark + strlen("error: "));
-      break;
-    }
-  }
-  free(text);
+               first.text != NULL ? first.text : job->blank.reason);
+  if (first.file != NULL)
+    snprintf(failure->why, sizeof failure->why, "%s:%u:%u: %s", first.file, first.line,
+             first.column, first.text);
 }
 
 /* Compares this rank's identity with that of rank 0 (`first`). `own` is NULL if loading

@@ -84,19 +84,13 @@ void readings_blame_guesses(struct driver *d) {
 
 /* ---- proofs that another reading lacks ---- */
 
-static void keep_first_error(void *message, const struct diag_item *item) {
-  const char **first = message;
-  if (*first == NULL && strcmp(item->severity, "error") == 0)
-    *first = item->text;
-}
-
 static const char *why_undecided(const struct driver *d, uint32_t task) {
   const struct attempt *a = attempt_of(d, task);
   const char *why = NULL;
   if (d == NULL)
     return LOADED_NO_MEMORY;
-  if (!has_searched(d) && d->loaded.diag != NULL)
-    diag_each(d->loaded.diag, keep_first_error, (void *)&why);
+  if (!has_searched(d))
+    why = diag_first_error(d->loaded.diag).text;
   if (why == NULL)
     why = a != NULL ? a->outcome.reason : d->outcome->reason;
   if (why != NULL)

@@ -14,8 +14,6 @@
 #include "base/clock.h"
 #include "ts/memory.h"
 
-#include <string.h>
-
 /* If the reduced model does not compile within the memory budget, even with the memory of the
  * other activities, the plain one is searched. If time ran out instead, the first search is
  * repeated to write the checkpoint. */
@@ -24,7 +22,7 @@ static void lead_or_fall_back(struct scheduler *sched, uint32_t task, double sec
   struct job_settings *settings = &sched->job->settings;
   schedule_lead(sched, task, seconds);
   const char *failure = sched->tasks->at[task].failure;
-  if (failure != NULL && strstr(failure, SYSTEM_TOO_LARGE) != NULL) /* under any method */
+  if (sched->tasks->at[task].has_large_claim)
     return;
   if (failure != NULL && !is_resumed && !settings->leads_alone && !stop_is_due(sched->stop)) {
     tasks_set_failure(sched->tasks, task, NULL);

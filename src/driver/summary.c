@@ -219,12 +219,14 @@ static struct outcome_profile choose_profile(const struct job_tasks *tasks) {
 }
 
 /* A property that was not searched for leaves the job inconclusive. */
-static void record_unsearched(const struct job *job, struct outcome *outcome) {
+static void record_unsearched(struct summary *s, const struct job *job,
+                              struct outcome *outcome) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++)
     if (is_reported(&job->tasks, i) && job->tasks.at[i].attempt == NULL &&
         (outcome->result == NULL || outcome->verdict == OUTCOME_VERIFIED)) {
       outcome->verdict = OUTCOME_INCONCLUSIVE;
       outcome->reason = why_unsearched(job, &job->tasks.at[i]);
+      s->blames_claim = job->tasks.at[i].has_large_claim;
       return;
     }
 }
@@ -337,7 +339,7 @@ void summary_make(struct summary *s, struct job *job, const struct job_sets *set
   mark_shown(s, &job->tasks);
   struct outcome *outcome = s->shown == NULL ? &job->blank : &s->shown->outcome;
   if (s->shown == NULL || plan->queries.n == 0)
-    record_unsearched(job, outcome);
+    record_unsearched(s, job, outcome);
   if (s->shown == NULL && plan->answer != NULL)
     queries_report(plan, &job->audit, outcome);
   if (s->shown == NULL)

@@ -7,6 +7,7 @@
 
 struct summary {
   struct attempt *shown; /* its outcome is the job's; NULL: no search ran */
+  bool blames_claim;     /* the verdict's reason is the size of a claim */
   struct outcome_claim *answer;
   uint32_t n_answers;
   struct native_stats native; /* describes the model that was searched */

@@ -430,7 +430,7 @@ void fragments_name_faults(const struct ir_model *model, struct ts_shape *shape)
   struct ts_fault *fault = ARENA_ARRAY(model->arena, shape->n_faults + 1, struct ts_fault);
   for (uint32_t i = 0; i < shape->n_faults; i++) {
     fault[i] = shape->fault[i];
-    if (strcmp(fault[i].message, guard_message[GUARD_ABORT]) == 0)
+    if (fault[i].is_abort)
       fault[i].message = p->aborted;
   }
   shape->fault = fault;

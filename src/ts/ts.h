@@ -203,6 +203,8 @@ struct ts_fault {
   bool is_assertion;  /* even if the event never ends, and so has no successor */
   bool is_limit;      /* a limit of Cairn, not a mistake in the model */
   bool is_overflow;   /* a limit: a buffer of weak memory is full */
+  bool is_capacity;   /* a model error: there would be too many processes or channels */
+  bool is_abort;      /* a model error: embedded C has called abort() or uerror() */
   bool is_trace;      /* an assertion that is reported as a violated `trace` */
   bool is_exclusive;  /* a model error that is reported as a violated `xr` or `xs` */
   bool is_index;      /* a model error that an index out of range may cause */
@@ -333,7 +335,8 @@ struct ts_unchecked {
     TS_UNCHECKED_DETERMINISM, /* the determinism of a process that declares it */
     TS_UNCHECKED_START /* the initial state may be another; this concerns every property */
   } kind;
-  const char *text; /* names it, for messages */
+  const char *text;  /* names it, for messages */
+  const char *claim; /* the name by which --claim selects it, or NULL */
 };
 
 /* The constant description of a model. Each array `x` has n_xs elements. */

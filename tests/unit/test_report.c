@@ -165,7 +165,7 @@ static void expect_verdict(struct outcome *run, int status, const char *begin) {
 
 static void test_verdicts(void **state) {
   (void)state;
-  const struct ts_unchecked unchecked[] = {{TS_UNCHECKED_CLAIM, "ltl p"}};
+  const struct ts_unchecked unchecked[] = {{TS_UNCHECKED_CLAIM, "ltl p", "p"}};
   struct ts_shape shape = {.name = "m"};
   struct search_result result = {.verdict = SEARCH_VERIFIED, .guarantee = SEARCH_EXACT};
   struct outcome run = {.shape = &shape, .result = &result, .evidence = GATE_AUDITED};

@@ -173,12 +173,6 @@ json_t *recording_cause(struct recording *r, struct arena *arena) {
 
 /* ---- expressions ---- */
 
-static void take_error(void *text, const struct diag_item *item) {
-  json_t **first = text;
-  if (*first == NULL && strcmp(item->severity, "error") == 0)
-    *first = rpc_text("%s", item->text);
-}
-
 /* An expression that reads a hidden variable, or `_last`, adds that to the state. */
 static bool has_same_layout(const struct ts_shape *a, const struct ts_shape *b) {
   bool is_same = a->n_slots == b->n_slots && a->max_bytes == b->max_bytes;
@@ -202,8 +196,9 @@ static json_t *compile(const struct recording *r, struct recording_expression *e
   original.n_measures = 1;
   original.is_brief = !loaded_runs_c(&original);
   const bool is_parsed = loaded_copy(&e->model, &original, true);
-  if (!is_parsed && e->model.status == EXIT_INCONCLUSIVE && e->model.diag != original.diag)
-    diag_each(e->model.diag, take_error, &why);
+  if (!is_parsed && e->model.status == EXIT_INCONCLUSIVE && e->model.diag != original.diag &&
+      diag_errors(e->model.diag) > 0)
+    why = rpc_text("%s", diag_first_error(e->model.diag).text);
   if (why == NULL && !(is_parsed && loaded_compile(&e->model, original.o, false)))
     why = rpc_text("%s", e->model.why);
   if (why == NULL && !has_same_layout(e->model.ts->shape, original.ts->shape))

@@ -5,6 +5,7 @@
 #include "cli/sim/sim.h"
 
 #include "cli/command.h"
+#include "driver/attempt/system.h"
 #include "driver/single_claim.h"
 
 #include "base/array.h"
@@ -76,7 +77,8 @@ static bool open_product(struct sim *s) {
   if (!sim_has_claim(s->o))
     return true;
   s->product = ts_product_open(s->events.model, &s->trail.claim, l->budget, &why);
-  return s->product != NULL || loaded_fail(l, EXIT_INCONCLUSIVE, "%s", why);
+  return s->product != NULL || loaded_fail(l, EXIT_INCONCLUSIVE, "%s",
+                                           system_why_no_product(l, &s->trail.claim, why));
 }
 
 /* Sets s->ts. False after a message. */

@@ -17,6 +17,7 @@
 
 #include "base/clock.h"
 #include "base/exit_status.h"
+#include "driver/attempt/system.h"
 #include "driver/load/old_trail.h"
 #include "driver/observe/flaws.h"
 #include "driver/output/rerun.h"
@@ -528,8 +529,8 @@ static bool open_product(struct open_trail *s) {
                        s->file.claim, s->file.is_generalised ? " with several marks" : "");
   s->claim = s->file.is_generalised ? claim_generalised(claim) : *claim;
   s->ts = s->product = ts_product_open(s->ts, &s->claim, s->loaded->budget, &why);
-  return s->product != NULL ||
-         loaded_fail(s->loaded, EXIT_INCONCLUSIVE, "%s: %s", s->path, why);
+  return s->product != NULL || loaded_fail(s->loaded, EXIT_INCONCLUSIVE, "%s: %s", s->path,
+                                           system_why_no_product(s->loaded, &s->claim, why));
 }
 
 /* ---- confirmation ---- */

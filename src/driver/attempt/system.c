@@ -93,10 +93,10 @@ const char *system_why_no_product(const struct loaded *l, const struct claim *cl
   struct arena *arena = l->arena;
   const struct ts_position *at = &claim->position;
   const bool has_remedy = claim->is_denied_pairs && l->weak.model == TS_SC;
-  if (strcmp(why, PRODUCT_NO_MEMORY) == 0)
-    return why;
+  if (why == NULL)
+    return search_limit_text(SEARCH_MEMORY);
   return arena_printf(
-      arena, "%s%s" SYSTEM_TOO_LARGE "%s%s", claim->description,
+      arena, "%s%s is too large: %s%s", claim->description,
       at->file == NULL ? "" : arena_printf(arena, " (%s:%u)", at->file, at->line), why,
       has_remedy ? "; the default methods need not translate its fairness premises" : "");
 }
@@ -112,6 +112,7 @@ const char *system_open_paths(struct system *s, const struct loaded *l,
   if (claim == NULL || s->base == NULL)
     return s->base != NULL ? NULL : why;
   s->ts = s->base = s->product = ts_product_open(s->base, claim, l->budget, &why);
+  s->is_too_large = s->base == NULL && why != NULL;
   return s->base != NULL ? NULL : system_why_no_product(l, claim, why);
 }
 

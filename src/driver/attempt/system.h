@@ -11,6 +11,7 @@ struct ts_paths;
 struct system {
   /* May be set before system_open(): the search ignores --fairness, and so may use symmetry. */
   bool ignores_fairness;
+  bool is_too_large;    /* system_open() has failed for the size of the claim, not for memory */
   struct ts *base;      /* the model, or its product with the claim */
   struct ts *product;   /* NULL without a claim */
   struct ts *ts;        /* what is searched: the base, or the outermost decorator */
@@ -25,9 +26,6 @@ struct system {
   struct por_check *por;           /* NULL without --check por */
   const char *complaint;           /* under --check: how the reduced model differs; or NULL */
 };
-
-/* Part of the reason why a claim has no product, which is a limit of Cairn. */
-#define SYSTEM_TOO_LARGE " is too large: "
 
 /* The message for a claim that ts_product_open() has refused for this reason. */
 const char *system_why_no_product(const struct loaded *, const struct claim *, const char *why);

@@ -253,13 +253,17 @@ static void choose_methods(struct job *job, const struct job_request *request,
   search->reduce.is_audited = job_audits(job, a);
 }
 
-/* True if this reason for not opening an attempt leaves only its task open. An automaton that
- * the user has written, unlike a formula's, is rejected if it is too large. */
-static bool is_limit(const struct attempt *a, const char *refusal) {
-  const struct claim *claim = plan_claim(a->plan, a->task);
-  return strstr(refusal, PRODUCT_NO_MEMORY) != NULL ||
-         (strstr(refusal, SYSTEM_TOO_LARGE) != NULL && claim != NULL &&
-          claim->kind == CLAIM_FORMULA);
+/* A limit leaves only the task open. An automaton that the user has written, unlike a
+ * formula's, is rejected if it is too large, and so are methods that do not fit the model. */
+static void fail_to_open(struct job *job, const struct job_request *request,
+                         const struct attempt *a, const char *refusal) {
+  const bool is_limit = a->system.is_too_large
+                            ? plan_claim(a->plan, a->task)->kind == CLAIM_FORMULA
+                            : refusal == NULL || a->system.base == NULL;
+  job_fail(job, request, is_limit ? EXIT_INCONCLUSIVE : EXIT_INVALID,
+           refusal == NULL ? LOADED_NO_MEMORY : refusal);
+  if (a->system.is_too_large)
+    tasks_blame_claim(&job->tasks, request->task);
 }
 
 /* The attempt takes over one use of the variant. */
@@ -292,9 +296,7 @@ static struct attempt *begin(struct job *job, const struct job_request *request,
   if (stop_is_due(&job->stop))
     job_fail(job, request, EXIT_INCONCLUSIVE, search_limit_text(stop_reason(&job->stop)));
   else
-    job_fail(job, request,
-             refusal == NULL || is_limit(a, refusal) ? EXIT_INCONCLUSIVE : EXIT_INVALID,
-             refusal == NULL ? LOADED_NO_MEMORY : refusal);
+    fail_to_open(job, request, a, refusal);
   tasks_drop(&job->tasks, a);
   return NULL;
 }

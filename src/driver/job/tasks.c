@@ -140,6 +140,11 @@ void tasks_set_partitions(struct job_tasks *tasks, uint32_t task, uint32_t parti
 
 void tasks_set_failure(struct job_tasks *tasks, uint32_t task, const char *why) {
   writable(tasks, task)->failure = why;
+  writable(tasks, task)->has_large_claim = false;
+}
+
+void tasks_blame_claim(struct job_tasks *tasks, uint32_t task) {
+  writable(tasks, task)->has_large_claim = tasks->at[task].failure != NULL;
 }
 
 void tasks_set_witness(struct job_tasks *tasks, uint32_t task, struct sharing_witness *w) {

@@ -52,11 +52,12 @@ struct job_task {
   bool is_done, is_announced;
   uint32_t rank; /* position in the order of completion, once it is done */
   struct job_effort effort;
-  struct stages_reductions reductions;     /* for its main search and its probes */
-  bool will_cover;                         /* its main search finds every safety error */
-  uint32_t partitions;                     /* 0: its main search is sequential */
-  struct sharing_witness *witness;         /* an unconfirmed path to an error, or NULL */
-  const char *failure;                     /* why a search could not begin, or NULL */
+  struct stages_reductions reductions; /* for its main search and its probes */
+  bool will_cover;                     /* its main search finds every safety error */
+  uint32_t partitions;                 /* 0: its main search is sequential */
+  struct sharing_witness *witness;     /* an unconfirmed path to an error, or NULL */
+  const char *failure;                 /* why a search could not begin, or NULL */
+  bool has_large_claim; /* that is the size of its claim, which no other method changes */
   struct attempt *suspended[JOB_ACCOUNTS]; /* by account; or NULL */
 };
 
@@ -130,6 +131,7 @@ void tasks_suspend(struct job_tasks *, struct attempt *, struct attempt *const *
 struct attempt *tasks_resume(struct job_tasks *, struct attempt *const *slot);
 void tasks_set_partitions(struct job_tasks *, uint32_t task, uint32_t partitions);
 void tasks_set_failure(struct job_tasks *, uint32_t task, const char *why);
+void tasks_blame_claim(struct job_tasks *, uint32_t task); /* for the failure, if it has one */
 /* The task takes ownership of the witness, and frees any earlier one. NULL is allowed. */
 void tasks_set_witness(struct job_tasks *, uint32_t task, struct sharing_witness *);
 /* Frees the suspended searches of a task. */

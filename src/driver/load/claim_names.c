@@ -21,13 +21,13 @@ bool claim_names_has(const struct ir_model *model, const char *name) {
   return false;
 }
 
-/* A name also counts if it occurs in a note about something that is left unchecked. */
+/* A claim that is left unchecked counts too. */
 static bool has_claim(const struct ts_shape *shape, const char *name) {
   for (uint32_t i = 0; i < shape->n_claims; i++)
     if (claim_has_name(&shape->claim[i], name))
       return true;
   for (uint32_t i = 0; i < shape->n_unchecked; i++)
-    if (strstr(shape->unchecked[i].text, name) != NULL)
+    if (shape->unchecked[i].claim != NULL && strcmp(shape->unchecked[i].claim, name) == 0)
       return true;
   return false;
 }

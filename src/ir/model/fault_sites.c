@@ -30,6 +30,8 @@ void sites_add(struct ir_faults *f, const struct fault_site *s, const char *form
       .is_assertion = s->kind == SITE_ASSERTION || s->kind == SITE_TRACE,
       .is_limit = s->kind == SITE_LIMIT || s->kind == SITE_OVERFLOW,
       .is_overflow = s->kind == SITE_OVERFLOW,
+      .is_capacity = s->kind == SITE_CAPACITY,
+      .is_abort = s->kind == SITE_ABORT,
       .is_trace = s->kind == SITE_TRACE,
       .is_rejection = s->kind == SITE_REJECTION,
       .is_exclusive = s->kind == SITE_EXCLUSIVE,
@@ -126,7 +128,8 @@ static void channel_poll(struct ir_faults *f, const struct ir_operation *o) {
 
 static void fragment(struct ir_faults *f, const struct ir_fragment *c) {
   for (uint32_t code = 1; code < TS_FRAGMENT_ENDS; code++) {
-    const struct fault_site *site = SITE(ir_fragment_error(c, code), c->span);
+    const struct fault_site *site = SITE(ir_fragment_error(c, code), c->span,
+                                         code == GUARD_ABORT ? SITE_ABORT : SITE_ERROR);
     if (code < TS_FRAGMENT_REFUSED)
       sites_add(f, site, "%s", guard_message[code]);
     else if (code == TS_FRAGMENT_REFUSED)
@@ -233,7 +236,7 @@ static void discard(struct ir_faults *f, const struct ir_effect *e) {
 
 static void run(struct ir_faults *f, const struct ir_effect *e) {
   const char *limit = f->model->slots_limit;
-  sites_add(f, SITE(e, e->span, limit != NULL ? SITE_LIMIT : SITE_ERROR), "%s",
+  sites_add(f, SITE(e, e->span, limit != NULL ? SITE_LIMIT : SITE_CAPACITY), "%s",
             limit != NULL ? limit : "too many processes");
   if (e->process->n_instances == 0)
     return;
@@ -241,8 +244,9 @@ static void run(struct ir_faults *f, const struct ir_effect *e) {
     sites_expr(f, e->argument[i]);
   if (f->model->uses_priority)
     sites_expr(f, e->value);
-  sites_add(f, SITE(&e->process, e->span, .is_safe = e->process->n_own_channels == 0),
-            "too many channels: at most 255 can exist");
+  sites_add(
+      f, SITE(&e->process, e->span, SITE_CAPACITY, .is_safe = e->process->n_own_channels == 0),
+      "too many channels: at most 255 can exist");
   if (e->target != NULL)
     sites_store(f, e->target, e->span, (struct ir_range){0, IR_MAX_LIVE});
 }

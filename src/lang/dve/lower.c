@@ -53,12 +53,14 @@ static void lower_claims(struct dve_lower *l, const struct dve_file *file, bool 
     if (model->process[i]->is_property)
       text = lower_property(l, model->process[i], file->processes.at[i]);
     if (text != NULL)
-      model->unchecked[model->n_unchecked++] = (struct ts_unchecked){TS_UNCHECKED_CLAIM, text};
+      model->unchecked[model->n_unchecked++] = (struct ts_unchecked){
+          .kind = TS_UNCHECKED_CLAIM, .text = text, .claim = model->process[i]->name};
   }
   const char *why = acceptance ? dve_lower_acceptance(l, file) : NULL;
   if (why != NULL)
     model->unchecked[model->n_unchecked++] = (struct ts_unchecked){
-        TS_UNCHECKED_ACCEPTANCE, arena_printf(l->arena, "what processes accept (%s)", why)};
+        .kind = TS_UNCHECKED_ACCEPTANCE,
+        .text = arena_printf(l->arena, "what processes accept (%s)", why)};
 }
 
 /* In a synchronous system all processes move at once, and channel operations have no effect. */

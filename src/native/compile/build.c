@@ -307,8 +307,8 @@ static bool open_auto(struct build *build, const struct build_parts *parts,
                        fall_back(build, parts, why);
   const bool is_interpreted = build->stats.is_interpreted;
   const bool is_final = is_interpreted && !may_replace_interpreter(build);
-  const bool is_unexpected = is_interpreted && why->text.length > 0 &&
-                             (is_final || strstr(why->text.at, "internal error") != NULL);
+  const bool is_unexpected =
+      is_interpreted && why->text.length > 0 && (is_final || why->is_defect);
   if (has_compiler && is_unexpected)
     text_printf(&build->note.text, "%s%sthe model was interpreted",
                 build->note.text.length > 0 ? "; " : "", why->text.at);

@@ -306,8 +306,10 @@ static void link_job(void *context) {
   }
   if (job->out->state != NULL)
     job->tcc = NULL;
-  if (job->messages[0] != '\0' && job->why->text.length == 0)
+  if (job->messages[0] != '\0' && job->why->text.length == 0) {
     text_puts(&job->why->text, job->messages);
+    job->why->is_defect = !job->unit.is_user_code;
+  }
 }
 
 static void end_job(void *context) {
@@ -382,6 +384,7 @@ bool instant_build(const struct unit *unit, struct budget *budget, struct instan
   budget_return(budget, BUDGET_CODE, needed);
   if (!done) {
     instant_free(out, budget);
+    why->is_defect |= !unit->is_user_code && why->text.length == 0;
     if (why->text.length == 0)
       text_puts(&why->text, unit->is_user_code
                                 ? "it cannot be compiled"

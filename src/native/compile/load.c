@@ -109,6 +109,7 @@ bool load_object(const struct text *object, const struct unit *unit, struct budg
                   unit->symbol);
     else
       text_puts(&why->text, "internal error: the compiled model does not fit this program");
+    why->is_defect = !unit->is_user_code;
   }
   load_free(out, budget);
   return false;

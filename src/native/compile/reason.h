@@ -10,12 +10,13 @@
 
 struct reason {
   struct text text;
-  bool is_limit; /* at least one of the causes was a limit */
+  bool is_limit;  /* at least one of the causes was a limit */
+  bool is_defect; /* one of them was a mistake in the generated code */
 };
 
 static inline void reason_init(struct reason *reason, struct budget *budget) {
   text_init(&reason->text, budget, BUDGET_CODE);
-  reason->is_limit = false;
+  reason->is_limit = reason->is_defect = false;
 }
 
 static inline void reason_free(struct reason *reason) {

@@ -155,8 +155,7 @@ uint64_t check_labels(const struct ts *ts, const uint8_t *state, uint32_t length
 
 bool check_is_limit(const struct ts_shape *shape, const struct ts_edge *edge) {
   const struct ts_fault *fault = &shape->fault[edge->fault];
-  return edge->fault + 1 == shape->no_slot_fault || fault->is_limit ||
-         strncmp(fault->message, "too many ", 9) == 0;
+  return edge->fault + 1 == shape->no_slot_fault || fault->is_limit || fault->is_capacity;
 }
 
 bool check_actions_open(struct check_actions *a, const struct ts_shape *shape,

@@ -95,7 +95,7 @@ struct ts *ts_product_open(const struct ts *system, const struct claim *automato
   if (automaton->assumes_fairness &&
       system->shape->fairness->n_conditions > TS_MAX_FAIR_CONDITIONS)
     return NULL;
-  *why = PRODUCT_NO_MEMORY;
+  *why = NULL;
   struct arena *arena = arena_open(budget, BUDGET_MODEL);
   jmp_buf at;
   if (arena == NULL)

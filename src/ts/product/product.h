@@ -34,10 +34,8 @@
 /* The maximum number of edges from one state of an automaton. */
 #define PRODUCT_EDGES 1024u
 
-#define PRODUCT_NO_MEMORY "the memory budget was reached"
-
-/* The system and the automaton must outlive the product. NULL, with a reason in *why, if the
- * automaton is too large, or for PRODUCT_NO_MEMORY. */
+/* The system and the automaton must outlive the product. After a failure, which returns NULL,
+ * *why says why the automaton is too large, or is NULL if memory ran out. */
 struct ts *ts_product_open(const struct ts *system, const struct claim *, struct budget *,
                            const char **why);
 void ts_product_close(struct ts *);

@@ -238,8 +238,8 @@ void lower_check_c_order(struct promela_lower *l) {
       continue;
     const struct ts_position at = ir_position(e->span);
     l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
-        TS_UNCHECKED_START,
-        arena_printf(
+        .kind = TS_UNCHECKED_START,
+        .text = arena_printf(
             l->arena,
             "Spin's initial state, where the initial value at %s:%u is computed before "
             "those of global c_state (assign it in a statement instead)",

@@ -80,8 +80,10 @@ static void add(struct promela_lower *l, const struct claim *claim, const char *
     return;
   }
   l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
-      TS_UNCHECKED_CLAIM, arena_printf(l->arena, "%s (%s:%u: %s)", claim->description,
-                                       claim->position.file, claim->position.line, why)};
+      .kind = TS_UNCHECKED_CLAIM,
+      .text = arena_printf(l->arena, "%s (%s:%u: %s)", claim->description, claim->position.file,
+                           claim->position.line, why),
+      .claim = claim->name};
   while (dead->n > 0 && dead->at[dead->n - 1].claim == l->ir.claims.n)
     dead->n--;
 }

@@ -41,8 +41,8 @@ void lower_warn_of_inner_labels(struct promela_lower *l) {
   }
   if (is_unchecked)
     l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
-        TS_UNCHECKED_CLAIM,
-        "an accept label within an atomic sequence (move it behind the sequence)"};
+        .kind = TS_UNCHECKED_CLAIM,
+        .text = "an accept label within an atomic sequence (move it behind the sequence)"};
 }
 
 struct ir_expr *lower_accepted(struct promela_lower *l) {

@@ -142,8 +142,8 @@ static void lower_unchecked(struct promela_lower *l) {
     const struct promela_proctype *p = model->proctypes.at[i];
     if (is_system(p) && p->deterministic && !l->frame[i].process->is_deterministic)
       l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
-          TS_UNCHECKED_DETERMINISM,
-          arena_printf(l->arena, "that D_proctype %s is deterministic", p->name)};
+          .kind = TS_UNCHECKED_DETERMINISM,
+          .text = arena_printf(l->arena, "that D_proctype %s is deterministic", p->name)};
   }
 }
 

@@ -264,11 +264,12 @@ void lower_trace(struct promela_lower *l, const struct language_options *o) {
       continue;
     const char *why = make_trace(l, &l->frame[i]);
     if (why == NULL && o->acceptance && l->ir.trace->has_accept_label)
-      l->ir.unchecked[l->ir.n_unchecked++] =
-          (struct ts_unchecked){TS_UNCHECKED_CLAIM, "an accept label in a trace"};
+      l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
+          .kind = TS_UNCHECKED_CLAIM, .text = "an accept label in a trace"};
     if (why != NULL)
       l->ir.unchecked[l->ir.n_unchecked++] = (struct ts_unchecked){
-          TS_UNCHECKED_TRACE,
-          arena_printf(l->arena, "%s (%s)", kind == PROMELA_TRACE ? "trace" : "notrace", why)};
+          .kind = TS_UNCHECKED_TRACE,
+          .text = arena_printf(l->arena, "%s (%s)", kind == PROMELA_TRACE ? "trace" : "notrace",
+                               why)};
   }
 }
