@@ -62,9 +62,10 @@ subdir('src/foreign')
 subdir('src/lang')
 subdir('src/report')
 subdir('src/options')
+subdir('src/upgrade')
 subdir('src/driver')
 subdir('src/cli')
-driver_parts = [driver_lib, options_lib, report_lib, lang_lib, foreign_lib, native_lib, net_lib, ir_lib,
+driver_parts = [driver_lib, upgrade_lib, options_lib, report_lib, lang_lib, foreign_lib, native_lib, net_lib, ir_lib,
   search_lib, store_lib, ts_lib, transport_lib, base_lib]
 if is_browser
   subdir('web')

@@ -28,12 +28,14 @@ from pathlib import Path
 from cycles import objects, uses
 from digraph import cycles
 
-BELOW_DRIVER = {"options", "report", "search", "store", "lang", "native", "ir", "net", "ts", "transport", "base"}
+BELOW_DRIVER = {"upgrade", "options", "report", "search", "store", "lang", "native", "ir", "net", "ts", "transport",
+                "base"}
 MAY_INCLUDE = {
     "cli": {"bench", "driver"} | BELOW_DRIVER,
     "bench": {"driver", "options", "report", "search", "lang", "base"},
     "library": {"driver", "options", "report", "search", "lang", "ts", "base"},
     "driver": BELOW_DRIVER,
+    "upgrade": {"report", "lang", "ir", "ts", "base"},
     "options": {"search", "store", "base"},
     "report": {"search", "ts", "base"},
     "search": {"store", "ts", "transport", "base"},

@@ -106,25 +106,18 @@ static bool load_failed(struct driver *d) {
   return false;
 }
 
-/* Sets how the model is read. A resumed search takes its statement merging, its use of
- * premises and its properties from the checkpoint, so that it meets the same states. */
+/* Sets how the model is read. */
 static void instruct_loader(struct driver *d) {
   struct loaded *l = &d->loaded;
-  if (d->checkpoint.resume != NULL) {
-    l->merging = (enum ts_merging)d->checkpoint.stage.merging;
-    l->how.premises = (enum premises_use)d->checkpoint.stage.premises;
-    if (loaded_implies_acceptance(d->plan.o) &&
-        !(d->checkpoint.stage.revisions & IR_REVISION_7)) {
-      l->how.legacy.unrevised |= IR_REVISION_7;
-      l->how.acceptance = false;
-    }
-  } else if (!methods_take_pairs(&d->plan.methods, d->plan.o)) {
+  if (d->checkpoint.resume != NULL)
+    checkpoint_instruct_loader(&d->checkpoint, l);
+  else if (!methods_take_pairs(&d->plan.methods, d->plan.o))
     l->how.premises = PREMISES_TRANSLATED;
-  }
+  if (d->repeated != NULL)
+    old_checkpoint_keep_names(&l->how, d->repeated);
   l->how.ignores_assertions = d->plan.mode.omits_assertions;
   l->reserve_slots = IR_MAX_LIVE;
-  l->how.legacy.keeps_formula_numbers = d->keeps_formula_numbers;
-  l->how.is_tolerant |= d->checkpoint.resume != NULL || d->is_tolerant;
+  l->how.is_tolerant |= d->is_tolerant;
   l->needs_unreached |= d->plan.mode.needs_unreached;
 }
 
@@ -165,11 +158,9 @@ static bool load(struct driver *d) {
   d->outcome->shape = l->ts->shape;
   if (d->checkpoint.sink != NULL || d->plan.ranks != NULL)
     d->checkpoint.headers = headers_hash(l);
-  d->plan.is_automatic = d->checkpoint.resume != NULL
-                             ? d->checkpoint.stage.plan != CHECKPOINT_NO_PLAN
-                             : stages_apply(d->plan.o, l);
+  d->plan.is_automatic =
+      d->checkpoint.resume != NULL ? d->checkpoint.stage.plan != 0 : stages_apply(d->plan.o, l);
   checkpoint_set_stage(&d->checkpoint, l, d->plan.is_automatic);
-  d->checkpoint.stage.revisions |= IR_REVISION_7 & ~l->how.legacy.unrevised;
   d->plan.tests_guesses = (d->checkpoint.stage.chosen & BUFFERS_CHOSE_READING) != 0;
   threads_choose(&d->plan);
   d->plan.sets_are_inline = SYSTEM_IS_BROWSER || sets_is_forced("inline");

@@ -19,7 +19,6 @@
 
 static const char other_model[] = "was written for another model";
 
-/* The last numbers of FIELD() and RECORD() describe older files, which hold raw structs. */
 #define FIELD(...) RECORD_FIELD(struct outcome_totals, __VA_ARGS__)
 static const struct record_field totals_fields[] = {
     FIELD("searches", searches, 0), FIELD("states", states, 8),
@@ -122,7 +121,7 @@ static void serialize_effort(struct job *job, struct saved *saved, struct sink *
   record_serialize(RECORD(totals_fields, 40), &saved->costs.totals, sink);
   sink_pass(sink, &settings->is_unmerged, sizeof settings->is_unmerged);
   sink_pass(sink, &settings->is_unreduced, sizeof settings->is_unreduced);
-  if (!sink_is_reading(sink) || job->checkpoint->has_audit)
+  if (!sink_is_reading(sink) || job->checkpoint->writer.has_audit)
     record_serialize(RECORD(job_fields, 0), saved, sink);
   struct record record = *RECORD(effort_fields, 48);
   record.n -= sink_is_reading(sink) ? 0 : 2;
@@ -261,7 +260,7 @@ static bool is_saved(const struct job_task *task) {
           attempt_has_witness(a));
 }
 
-/* What follows in the file. Version 1.0.0 refuses the last. */
+/* What follows in the file. */
 enum entry { ENTRY_LEADER, ENTRY_RESULT, ENTRY_END };
 
 /* Writes the effort, each complete search, and the leader if there is one. */
@@ -293,7 +292,7 @@ static struct job_request take_search(const struct job *job, struct sink *sink) 
   struct job_request request = {.role = ATTEMPT_RESTORED};
   request.task = (uint32_t)sink_take_count(sink, job->plan->n_saved - 1);
   request.stage = (enum plan_stage)sink_take_count(sink, PLAN_PROBE);
-  if (job->checkpoint->has_partitions)
+  if (job->checkpoint->writer.has_partitions)
     request.partitions = (uint32_t)sink_take_count(sink, SEARCH_MAX_PARTITIONS);
   return request;
 }
@@ -334,7 +333,8 @@ static bool is_trusted(struct checkpoint *checkpoint, const struct attempt *a, u
       checkpoint_distrusts(checkpoint, a->variant->loaded, a->system.ts->shape,
                            r->stats.por.is_used))
     return false;
-  return !checkpoint->has_groups || group == group_of(a) || (is_proof && checkpoint->has_audit);
+  return !checkpoint->writer.has_groups || group == group_of(a) ||
+         (is_proof && checkpoint->writer.has_audit);
 }
 
 /* A trail must lead to its error; that of a claim may have been trimmed. A proof is audited
@@ -364,7 +364,7 @@ static bool take_result(struct job *job, struct sink *sink, bool has_audits) {
   if (a == NULL)
     return false;
   a->has_result = true;
-  const uint64_t group = job->checkpoint->has_groups ? sink_take_number(sink) : 0;
+  const uint64_t group = job->checkpoint->writer.has_groups ? sink_take_number(sink) : 0;
   if (!serialize_result(a, sink))
     return false;
   serialize_paths(&paths, effort->paths, job->plan->loaded->arena, sink);
@@ -387,7 +387,7 @@ bool job_file_take(struct job *job, struct job_sets *sets, uint32_t *task,
   struct sink *sink = job->checkpoint->sink;
   struct job_request request = {.stage = PLAN_MAIN};
   bool fine = true;
-  if (job->checkpoint->has_job) {
+  if (job->checkpoint->writer.has_job) {
     take_effort(job, sets, sink);
     if (job->settings.distrusted != 0)
       job_note_failure(job, "a fact failed before the checkpoint was written",

@@ -143,7 +143,7 @@ static struct driver *check_aside(const struct options *o, const struct driver *
   if (d->job.stop.deadline == 0 || (deadline > 0 && deadline < d->job.stop.deadline))
     d->job.stop.deadline = deadline;
   buffers_options_get(d->pass_options)->messages = d->discarded.file;
-  d->keeps_formula_numbers = (earlier->loaded.how.legacy.unrevised & IR_REVISION_1) != 0;
+  d->repeated = &earlier->loaded.how;
   return driver_drive(d);
 }
 
@@ -188,17 +188,10 @@ static void withdraw_unconfirmed(struct driver *d, const struct driver *unused) 
                   "search, but today's do not confirm that: leave out --resume");
 }
 
-/* True if the resumed search has left out accept labels, or has read the model by old rules. */
-static bool follows_old_rules(const struct loaded *l) {
-  const unsigned labels = ts_notes(l->ts->shape)->has_accepting ? IR_REVISION_7 : 0;
-  return ((l->model->revised | labels) & l->model->legacy.unrevised) != 0;
-}
-
-/* A search from an old checkpoint goes on under rules that have been corrected since. Its
- * proofs count only if a fresh check agrees. */
+/* Withdraws the proofs of a resumed search if they need a fresh check, and that disagrees. */
 static void confirm_old_rules(struct driver *d) {
-  if (d->loaded.model == NULL || d->summary.shown == NULL || d->job.tasks.n_done == 0 ||
-      !follows_old_rules(&d->loaded))
+  if (d->summary.shown == NULL || d->job.tasks.n_done == 0 ||
+      !old_checkpoint_has_old_rules(d->loaded.model, d->loaded.ts->shape))
     return;
   struct driver *fresh = check_aside(d->plan.o, d, 0);
   if (fresh == NULL || fresh->outcome->verdict != OUTCOME_VERIFIED)

@@ -34,8 +34,8 @@ struct driver {
   struct progress_client client; /* the request's, while note_missing_plan() stands in */
   enum option displaces_plan;    /* an option that has turned the plan off, until it is noted */
   bool has_run;
-  bool keeps_formula_numbers; /* as in struct legacy */
-  bool is_tolerant;           /* an earlier pass was; see struct language_options */
+  bool is_tolerant; /* an earlier pass was; see struct language_options */
+  const struct language_options *repeated; /* those of a check that this one repeats, or NULL */
   const char *no_ranks;
   struct cluster_identity identity;
   /* Under weak memory: */

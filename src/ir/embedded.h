@@ -116,7 +116,7 @@ struct ir_embedded {
   unsigned uses, own; /* enum ir_pan_names: those to be provided; those that the text defines */
   bool has_this;      /* `_this` must point to the locals of the executing process */
   bool has_memory;    /* the text may have static variables or allocate memory */
-  bool has_only_numbers; /* in fact all its data are small numbers in the state (c_numbers.c) */
+  bool has_undeclared;   /* even apart from what it declares outside processes */
   bool has_other_words;  /* some names may be in an unread file, or pasted together */
   bool calls_at_start;   /* an initial value or a c_track may call a function */
   bool names_input_file; /* it has a path that may stand for the standard input */

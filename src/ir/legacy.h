@@ -1,10 +1,12 @@
 /* legacy.h - the ways in which earlier releases read, laid out and reduced a model.
  *
  * A trail names actions by number, and a checkpoint holds states, so both fit only the model as
- * their writer built it. The readers of these files fill this structure
- * (driver/load/old_trail.c and driver/checkpoint/checkpoint.c), and the passes consult it. It
- * is all zero in any other run. Several members reproduce mistakes; driver/checkpoint/unsound.c
- * restarts the searches that these could have misled.
+ * their writer built it. The readers in src/upgrade fill this structure, and the passes consult
+ * it. It is all zero in any other run. Several members reproduce mistakes;
+ * upgrade/corrections.c restarts the searches that these could have misled.
+ *
+ * No switch is added any more (src/EXTENDING.md), and tools/legacy.py keeps these from
+ * spreading.
  */
 #ifndef CAIRN_IR_LEGACY_H
 #define CAIRN_IR_LEGACY_H
@@ -20,8 +22,8 @@ enum ir_revision {
   IR_REVISION_5 = 16, /* concerns weak memory */
   IR_REVISION_6 = 32,
   IR_REVISION_7 = 64, /* accept labels are checked by default; concerns only checkpoints */
-  /* A trail adds half the mask of those that apply to its hash of the model. */
-  IR_LATER_REVISIONS =
+  /* Those that the hash of a trail can turn off. Any later one always applies. */
+  IR_SWITCHED_REVISIONS =
       IR_REVISION_2 | IR_REVISION_3 | IR_REVISION_4 | IR_REVISION_5 | IR_REVISION_6
 };
 

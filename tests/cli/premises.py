@@ -78,7 +78,7 @@ def check_a_counterexample_says_how_it_meets_each_premise(t):
 
 def check_a_trail_that_breaks_a_premise_is_refused(t):
     t.check(ring(t, 3, without=1), "--claim", "round", status=1)
-    assert (t.folder / "m.trail").read_text().startswith("cairn trail 9\n")
+    assert "\npremises\n" in (t.folder / "m.trail").read_text()
     text = (t.folder / "m.pml").read_text()
     t.file("m.pml", text.replace("(tried == 2) ->", "(tried == 2 || tried == 1) ->"))
     t.error("trail", "m.pml", "m.trail", says="is not a trail of m.pml")
@@ -168,7 +168,7 @@ def check_only_a_trail_with_pairs_needs_their_format(t):
                       ["n.pml", "--reduce", "merge"],
                       ["m.dve", "--ltl", formula, "--invariant", "at < 2", "--property", "safety"]):
             t.run("check", *words, "--trail", f"{n}.trail", "--force", status=1)
-            assert (t.folder / f"{n}.trail").read_text().startswith("cairn trail 7\n"), words
+            assert "\npremises\n" not in (t.folder / f"{n}.trail").read_text(), words
             assert t.run("trail", words[0], f"{n}.trail").stderr == ""
 
 

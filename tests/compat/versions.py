@@ -3,9 +3,8 @@
 
     versions.py --cairn BUILD/cairn
 
-The formats of each version are pinned below, and a row is never edited. A trail has the oldest format that suffices,
-so the newest is the one that the program names when it refuses a later one. The format of checkpoints under MPI follows
-that of the others. README.md here, the changelog and the extension must have the program's version.
+The formats of each version are pinned below, and a row is never edited. The format of checkpoints under MPI
+follows that of the others. README.md here, the changelog and the extension must have the program's version.
 """
 
 import argparse

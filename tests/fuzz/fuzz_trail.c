@@ -1,6 +1,6 @@
 /* fuzz_trail.c - any bytes as a trail file: read, or one error; and what was read
  * is written and read again without a difference. */
-#include "report/trail/trailfile.h"
+#include "upgrade/old_trail.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -11,7 +11,7 @@ static bool read_trail(struct arena *arena, const char *text, size_t length,
                        struct trailfile *trail, FILE *messages) {
   struct diag *diag = diag_open(arena);
   struct source *source = source_make(arena, "x.trail", text, (uint32_t)length);
-  bool fine = trailfile_read(arena, diag, source, trail);
+  bool fine = old_trail_read(arena, diag, source, trail);
   diag_print(diag, messages, false);
   if (fine != (diag_errors(diag) == 0) || diag_errors(diag) > 1)
     abort();

@@ -6,7 +6,7 @@ fuzz_targets = [ # [name, libraries (topmost first), further files]
   ['promela', [lang_lib, base_lib], 'fuzz_model.c'],
   ['pnml', [lang_lib, net_lib, ir_lib, ts_lib, base_lib], 'fuzz_model.c'],
   ['options', [options_lib, base_lib]],
-  ['trail', [report_lib, search_lib, ts_lib, base_lib]],
+  ['trail', driver_parts],
   ['diag', [base_lib]],
   ['ltl', [lang_lib, base_lib], 'fuzz_model.c'],
   ['hoa', [lang_lib, base_lib], 'fuzz_model.c'],

@@ -113,7 +113,7 @@ static void test_outfile(void **state) {
 static bool read_text(struct arena *arena, const char *text, struct trailfile *trail) {
   struct diag *diag = diag_open(arena);
   return trailfile_read(arena, diag, source_make(arena, "t", text, (uint32_t)strlen(text)),
-                        trail);
+                        NULL, trail);
 }
 
 static void test_trailfile(void **state) {

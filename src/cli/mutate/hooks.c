@@ -147,7 +147,7 @@ static bool replay_all(const struct child *child, struct loaded *l, FILE *out) {
     struct trailfile trail;
     struct open_trail run;
     if (!trailfile_read(l->arena, diag_open(l->arena),
-                        source_make(l->arena, "", text, (uint32_t)strlen(text)), &trail))
+                        source_make(l->arena, "", text, (uint32_t)strlen(text)), NULL, &trail))
       continue;
     const bool fits = open_trail_follow(&run, l, &trail);
     if (fits)

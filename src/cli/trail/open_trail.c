@@ -17,7 +17,6 @@
 
 #include "base/clock.h"
 #include "base/exit_status.h"
-#include "driver/load/old_trail.h"
 #include "driver/observe/flaws.h"
 #include "driver/output/rerun.h"
 #include "report/trail/cause.h"
@@ -25,6 +24,7 @@
 #include "ts/memory.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
+#include "upgrade/old_trail.h"
 
 #include <string.h>
 #include <unistd.h>
@@ -126,64 +126,31 @@ static bool fairness_holds(struct open_trail *s) {
   return cycle_is_fair(&cycle, s->file.fairness);
 }
 
-/* Faults are numbered with the model's first, then the claim's. Trails of 0.2.0 do not count
- * the model's last ones, marked `is_late`, which that release lacked. Converts such an index to
- * the current numbering. */
-static void renumber_claim_fault(struct open_trail *s) {
-  const struct ts_shape *shape = s->ts->shape;
-  struct search_error *error = &s->file.error;
-  uint32_t late = 0;
-  if (!error->in_last_event || s->edge.kind == TS_FINE || s->edge.fault >= shape->n_faults ||
-      s->edge.fault < s->loaded->ts->shape->n_faults)
-    return;
-  for (uint32_t i = 0; i < shape->n_faults; i++)
-    if (shape->fault[i].is_late)
-      late++;
-  if (error->index + late == s->edge.fault)
-    error->index = s->edge.fault;
-}
-
-/* A search with predecessors has further faults before the late ones and the claim's, so these
- * are recognised by their cause. */
-static void adopt_shifted_fault(struct open_trail *s) {
+/* A search with predecessors has further faults before the late ones and the claim's. */
+static bool may_be_shifted(const struct open_trail *s) {
   const struct ts_shape *model = s->loaded->ts->shape;
-  struct search_error found = s->file.error;
-  char text[CAUSE_TEXT];
-  if (!found.in_last_event || s->edge.kind == TS_FINE || s->edge.fault >= found.index ||
-      (s->edge.fault < model->n_faults && !model->fault[s->edge.fault].is_late))
-    return;
-  found.index = s->edge.fault;
-  if (s->file.cause != NULL && cause_text(s->ts->shape, &found, text) &&
-      cause_is_same(text, s->file.cause))
-    s->file.error = found;
+  return s->file.error.in_last_event && s->edge.fault < s->file.error.index &&
+         (s->edge.fault >= model->n_faults || model->fault[s->edge.fault].is_late);
 }
 
-/* Earlier releases had fewer fragments of embedded C, and so other numbers for the faults. */
-static void adopt_fault_beside_c(struct open_trail *s) {
-  const struct ir_model *model = s->loaded->model;
+/* Takes the number of the fault that the replay has met, if the search may have numbered that
+ * fault as the trail does. */
+static void adopt_fault(struct open_trail *s) {
   struct search_error found = s->file.error;
   char text[CAUSE_TEXT];
-  if (model == NULL || model->embedded == NULL || s->is_edited)
-    return;
   if (found.in_last_event && s->edge.kind != TS_FINE)
     found.index = s->edge.fault;
   else if (!found.in_last_event && found.kind == SEARCH_MODEL_ERROR)
     found.index = evaluation_fault(s);
-  if (found.index != s->file.error.index && found.index < s->ts->shape->n_faults &&
-      (s->file.cause == NULL ||
-       (cause_text(s->ts->shape, &found, text) && cause_is_same(text, s->file.cause))))
+  if (found.index == s->file.error.index || found.index >= s->ts->shape->n_faults)
+    return;
+  const bool has_cause = s->file.cause != NULL && cause_text(s->ts->shape, &found, text) &&
+                         cause_is_same(text, s->file.cause);
+  const struct old_trail_end end = {s->loaded->model, s->loaded->ts->shape, s->ts->shape,
+                                    &s->edge,
+                                    !s->is_edited && (has_cause || s->file.cause == NULL)};
+  if ((has_cause && may_be_shifted(s)) || old_trail_has_renumbered(&s->file, &end))
     s->file.error = found;
-}
-
-/* If several atoms of a formula raise model errors in one state, older trails name the last
- * one, which short-circuit evaluation may skip. The product raises them in an action of its
- * own. */
-static void adopt_atom_fault(struct open_trail *s) {
-  struct search_error *error = &s->file.error;
-  if (s->product != NULL && s->claim.guarded != 0 && error->in_last_event &&
-      error->kind == SEARCH_MODEL_ERROR && s->edge.kind == TS_MODEL_ERROR &&
-      s->edge.event.action >= s->loaded->ts->shape->n_actions)
-    error->index = s->edge.fault;
 }
 
 /* True if the trail shows that an expression of --reachable can hold. */
@@ -213,10 +180,7 @@ static const char *validate(struct open_trail *s) {
   s->state = arena_alloc(arena, ts_stride(shape) + 8u);
   if (!replay(s))
     return arena_printf(arena, "step %u cannot be taken in this model", s->n_events + 1);
-  renumber_claim_fault(s);
-  adopt_shifted_fault(s);
-  adopt_fault_beside_c(s);
-  adopt_atom_fault(s);
+  adopt_fault(s);
   if (!error_holds(s))
     return open_trail_is_witness(s)
                ? "the run does not reach its goal"
@@ -300,7 +264,7 @@ static bool read_file(struct open_trail *s) {
     return loaded_fail(l, clock_stop_requested() ? EXIT_INCONCLUSIVE : EXIT_INVALID, "%s: %s",
                        path, why);
   struct diag *diag = diag_open(l->arena);
-  if (trailfile_read(l->arena, diag, source, &s->file))
+  if (old_trail_read(l->arena, diag, source, &s->file))
     return true;
   loaded_print_diag(l, diag);
   l->status = EXIT_INVALID;
@@ -368,10 +332,10 @@ static bool is_recorded(const struct open_trail *s, const struct option_given *g
 }
 
 /* The name of a model option that the user gave although the search did not have it, or NULL.
- * Format 1 records no options. A path may be spelled differently. */
+ * A path may be spelled differently. */
 static const char *foreign_option(const struct open_trail *s) {
   const struct options *o = s->loaded->o;
-  for (uint32_t i = 0; i < o->n_given && s->file.format > 1; i++)
+  for (uint32_t i = 0; i < o->n_given && old_trail_lacks_options(&s->file) == NULL; i++)
     if ((options_entry(o->given[i].option)->commands & OPTIONS_MODEL) &&
         o->given[i].option != OPTION_INCLUDE && o->given[i].option != OPTION_CLAIM_FILE &&
         !is_recorded(s, &o->given[i]))
@@ -382,18 +346,16 @@ static const char *foreign_option(const struct open_trail *s) {
 /* Refuses a trail whose hash differs. `why` says where it fails, or is NULL. */
 static bool fail_wrong_model(struct open_trail *s, const char *why) {
   struct loaded *l = s->loaded;
-  const char *own = foreign_option(s), *remedy = "";
-  if (s->file.format == 1)
-    remedy = "; a trail of format 1 also needs the -D, --send-full and --end-queues options of "
-             "its search";
-  else if (own != NULL)
+  const char *own = foreign_option(s), *remedy = old_trail_lacks_options(&s->file);
+  if (own != NULL)
     remedy = arena_printf(l->arena,
                           "; or leave out --%s, since the trail records its own options", own);
   return loaded_fail(l, EXIT_INVALID,
                      "%s is not a trail of %s: it belongs to another model, or to another "
                      "version of '%s'%s%s%s%s",
                      s->path, l->path, s->file.model, why == NULL ? "" : " (",
-                     why == NULL ? "" : why, why == NULL ? "" : ")", remedy);
+                     why == NULL ? "" : why, why == NULL ? "" : ")",
+                     remedy == NULL ? "" : remedy);
 }
 
 /* How a model relates to the trail. FIT_NONE: the trail's invariants do not parse in it. */
@@ -403,7 +365,7 @@ enum fit { FIT_NONE, FIT_EDITED, FIT_SAME };
  * means that the trail belongs to another model, so it is not reported as an error. With
  * formulas, automata or weak memory, however, the invariants are parsed with the model, as in
  * the search, because the hash covers them first. `places` is the trail's number of process
- * slots, and old_trail_matches() compares the hash of formats 1 and 2. */
+ * slots. */
 static bool parse_model(struct open_trail *s, enum fit *fit) {
   struct loaded *l = s->loaded;
   l->process_slots = s->file.places;
@@ -425,15 +387,13 @@ static bool parse_model(struct open_trail *s, enum fit *fit) {
             source_make(l->arena, "--invariant", text, (uint32_t)strlen(text))))
       return true;
   }
-  const uint64_t added =
-      old_trail_matches(&s->file, l) ? 0 : s->file.model_hash - l->model->hash;
-  *fit = added <= IR_LATER_REVISIONS / 2 ? FIT_SAME : FIT_EDITED;
-  const unsigned lacking = IR_LATER_REVISIONS & ~(2 * (unsigned)added);
-  if (*fit != FIT_SAME || (loaded_revisions(l) & lacking) == 0)
+  const enum old_trail_fit found =
+      old_trail_fit(&s->file, l->language, l->source, l->model, &l->how);
+  *fit = found == OLD_TRAIL_EDITED ? FIT_EDITED : FIT_SAME;
+  if (found != OLD_TRAIL_UNREVISED)
     return true;
   const uint64_t hash = l->model->hash;
   const bool was_silent = l->is_silent;
-  l->how.legacy.unrevised |= lacking;
   l->diag = quiet;
   l->is_silent = true;
   const bool fine = parse_model(s, fit);
@@ -444,22 +404,17 @@ static bool parse_model(struct open_trail *s, enum fit *fit) {
   return fine;
 }
 
-/* True if the model's text, or a file read after it, was normalised when it was read. */
-static bool was_cleaned(const struct loaded *l) {
-  const struct source *source = *arena_sources(l->arena);
-  while (source != NULL && source != l->source && !source->was_cleaned)
-    source = source->earlier;
-  return source != NULL && source->was_cleaned;
-}
-
-/* Earlier releases hashed a file's bytes with their original line ends. If the unnormalised
- * text has the trail's hash, it replaces the model. */
+/* If the files have the trail's hash as they are, without normalisation, they replace the
+ * model. */
 static bool take_exact_text(struct open_trail *s) {
   struct loaded *l = s->loaded;
   const struct loaded clean = *l;
   enum fit fit;
+  if (!old_trail_keep_bytes(l->arena, l->source, &l->how))
+    return false;
+  l->source = NULL;
   l->diag = diag_open(l->arena);
-  l->how.legacy.is_verbatim = l->is_silent = true;
+  l->is_silent = true;
   const bool is_same = parse_model(s, &fit) && fit == FIT_SAME;
   l->is_silent = false;
   if (!is_same)
@@ -471,7 +426,7 @@ static bool take_exact_text(struct open_trail *s) {
 static bool load_model(struct open_trail *s) {
   struct loaded *l = s->loaded;
   enum fit fit;
-  l->how.legacy = old_trail_legacy(&s->file);
+  old_trail_set_switches(&s->file, &l->how);
   /* A trail without a claim can do without the translation, which may take seconds. */
   const bool takes_pairs =
       s->file.has_pairs || (s->file.claim == NULL && l->weak.model == TS_SC);
@@ -480,7 +435,7 @@ static bool load_model(struct open_trail *s) {
   l->how.n_conditions = s->file.n_invariants;
   if (!parse_model(s, &fit))
     return false;
-  if (fit != FIT_SAME && was_cleaned(l) && take_exact_text(s))
+  if (fit != FIT_SAME && take_exact_text(s))
     fit = FIT_SAME;
   s->is_edited = fit == FIT_EDITED;
   const bool is_renamed =
@@ -489,8 +444,7 @@ static bool load_model(struct open_trail *s) {
     return fail_wrong_model(s, NULL);
   if (!loaded_is_compiled(l))
     return true;
-  /* Formats 1 and 2 number the actions of a layout with all process slots. */
-  l->process_slots = s->file.format < 3 && s->file.places == 0 ? IR_MAX_LIVE : s->file.places;
+  l->process_slots = old_trail_slots(&s->file);
   l->reductions = s->file.merges ? REDUCE_MERGE : 0;
   /* REDUCE_JOIN joins the paths through an atomic sequence where they meet. The trail's own
    * events do not depend on this, but a report may list all events of a state. */
@@ -618,7 +572,7 @@ static bool trail_holds(struct open_trail *s) {
   }
   for (;;) {
     const bool has_namesake = find_claim(s, s->n_claims_tried + 1) != NULL;
-    if (!has_namesake && !old_trail_loosen(&s->file, s->loaded))
+    if (!has_namesake && !old_trail_loosen(&s->file, s->loaded->model, &s->loaded->how))
       break;
     s->n_claims_tried = has_namesake ? s->n_claims_tried + 1 : 0;
     open_trail_close(s);
@@ -630,11 +584,9 @@ static bool trail_holds(struct open_trail *s) {
   }
   if (s->is_edited)
     return fail_wrong_model(s, why);
-  return loaded_fail(
-      s->loaded, EXIT_INVALID, "%s: %s%s", s->path, why,
-      s->file.format < 3
-          ? "; the version that wrote it may have misread the model: run cairn check again"
-          : "");
+  const char *remedy = old_trail_may_misread(&s->file);
+  return loaded_fail(s->loaded, EXIT_INVALID, "%s: %s%s", s->path, why,
+                     remedy == NULL ? "" : remedy);
 }
 
 /* What is known of the run in an edited model. */
@@ -649,18 +601,9 @@ static const char *result_text(const struct open_trail *s) {
   return "still leads to its error";
 }
 
-static bool has_old_rules(const struct open_trail *s) {
-  const struct legacy *old = &s->loaded->how.legacy;
-  return (old->unrevised & IR_LATER_REVISIONS) || old->separates_c;
-}
-
 static void print_note(const struct open_trail *s) {
   struct diag *diag = diag_open(s->loaded->arena);
-  if (has_old_rules(s))
-    diag_add(diag, DIAG_REMARK, (struct span){0},
-             "%s is replayed under the rules of the version that wrote it, which have been "
-             "corrected for this model: run cairn check again",
-             s->path);
+  old_trail_note(&s->loaded->how, s->path, diag);
   if (s->is_edited)
     diag_add(diag, DIAG_REMARK, (struct span){0},
              "%s has changed since %s was written; the run %s", s->loaded->path, s->path,
@@ -674,7 +617,7 @@ static bool confirm(struct open_trail *s) {
     return out_of_memory(s);
   arena_guard_fallback(s->loaded->arena, &on_exhausted);
   const bool holds = trail_holds(s);
-  if (holds && (s->is_edited || has_old_rules(s)))
+  if (holds)
     print_note(s);
   arena_guard_fallback(s->loaded->arena, NULL);
   return holds;

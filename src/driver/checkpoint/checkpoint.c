@@ -6,14 +6,12 @@
  */
 #include "driver/checkpoint/checkpoint.h"
 
-#include "driver/checkpoint/unsound.h"
 #include "driver/cluster/cluster.h"
 #include "driver/load/buffers.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
-#include "base/record.h"
 #include "base/source.h"
 #include "base/staged.h"
 #include "options/settings.h"
@@ -30,43 +28,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* Versions of the file format. From UNNAMED_SET on, every other one is that of a set. */
-enum format {
-  OLDEST = 14,
-  SEQUENTIAL = 15,     /* the last without partitions */
-  UNNAMED_SET = 17,    /* the last with raw structs; 16 is its single-file form */
-  BASIC_SET = 19,      /* the last with only the basic reductions; 18 is its single-file form */
-  ASYMMETRIC_SET = 21, /* the last without symmetry reduction; 20 is its single-file form */
-  UNAUDITED_SET = 23,  /* the last without the audit; 22 is its single-file form */
-  UNREVISED_SET = 25,  /* the last without IR_REVISION_2; 24 is its single-file form */
-  UNSCOPED_SET = 27, /* the last without IR_REVISION_3 and paths; 26 is its single-file form */
-  IDLE_ACCEPT_SET = 29, /* the last without IR_REVISION_4; 28 is its single-file form */
-  FORMAT = 30,
-  SET_FORMAT = FORMAT + 1 /* FORMAT, written under --mpi */
-};
-
 enum { DEFAULT_INTERVAL = 600 /* seconds */, MAX_TEXT = 1 << 24 };
-
-/* The last numbers of FIELD() and RECORD() describe older files, which hold raw structs. */
-#define FIELD(...) RECORD_FIELD(struct checkpoint_stage, __VA_ARGS__)
-static const struct record_field stage_fields[] = {
-    FIELD("merging", merging, 0),
-    FIELD("is_automatic", plan, 8),
-    FIELD("is_basic", is_basic, RECORD_ADDED),
-    FIELD("reduces_less", reduces_less, RECORD_ADDED),
-    FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
-    FIELD("c_memory", c_memory, RECORD_ADDED),
-    FIELD("has_readings", has_readings, RECORD_ADDED),
-    FIELD("revisions", revisions, RECORD_ADDED),
-    FIELD("chosen", chosen, RECORD_ADDED),
-    FIELD("premises", premises, RECORD_ADDED),
-};
-#undef FIELD
-
-static const struct record_field symmetry_fields[] = {
-    RECORD_FIELD(struct checkpoint_symmetry, "is_lacking", is_lacking, 0),
-    RECORD_FIELD(struct checkpoint_symmetry, "hash", hash, 8),
-};
 
 /* ---- the checkpoint of another search ---- */
 
@@ -128,9 +90,8 @@ static void put_head(struct checkpoint *c, struct sink *sink) {
   size_t n = strnlen(c->options, MAX_TEXT);
   sink_section(sink, "checkpoint");
   sink_put_number(sink, c->shape->process_slots);
-  record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
-  c->symmetry.hash = checkpoint_group(c->shape, c->shape->renamings);
-  record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
+  c->stage.group = checkpoint_group(c->shape, c->shape->renamings);
+  old_checkpoint_put_stage(&c->stage, sink);
   sink_put_number(sink, n);
   sink_put(sink, c->options, n);
   sink_put_number(sink, text_hash(c->options));
@@ -153,39 +114,20 @@ const char *checkpoint_mismatch(const struct checkpoint *c, struct arena *arena,
                       strlen(c->options) > 200 ? "..." : "", detail);
 }
 
+void checkpoint_instruct_loader(const struct checkpoint *c, struct loaded *l) {
+  assert(c->resume != NULL);
+  l->merging = (enum ts_merging)c->stage.merging;
+  l->how.premises = (enum premises_use)c->stage.premises;
+  l->how.is_tolerant = true;
+  if (loaded_implies_acceptance(l->o))
+    old_checkpoint_restore_labels(&c->writer, &l->how);
+}
+
 void checkpoint_set_stage(struct checkpoint *c, const struct loaded *l, bool is_automatic) {
-  const struct legacy *old = &l->how.legacy;
-  const enum checkpoint_plan plan = old->keeps_bfs ? CHECKPOINT_PLAN_BFS : CHECKPOINT_PLAN;
-  c->stage = (struct checkpoint_stage){.merging = l->merging,
-                                       .plan = is_automatic ? plan : CHECKPOINT_NO_PLAN,
-                                       .is_basic = old->is_basic,
-                                       .reduces_less = old->keeps_selects,
-                                       .keeps_slots = old->keeps_slots,
-                                       .c_memory = C_MEMORY_KEPT,
-                                       .has_readings = true,
-                                       .revisions = IR_REVISION_6,
-                                       .chosen = c->stage.chosen,
-                                       .premises = l->how.premises};
-}
-
-static struct legacy legacy_of(const struct checkpoint *c) {
-  const bool is_oldest = c->stage.merging == TS_MERGE_LEGACY;
-  return (struct legacy){.unrevised = is_oldest ? IR_REVISION_1 : 0,
-                         .is_verbatim = is_oldest,
-                         .is_basic = c->stage.is_basic != 0,
-                         .lacks_symmetry = c->symmetry.is_lacking != 0,
-                         .keeps_bfs = c->stage.plan == CHECKPOINT_PLAN_BFS,
-                         .keeps_slots = c->stage.keeps_slots != 0,
-                         .keeps_selects = c->stage.reduces_less != 0,
-                         .keeps_priorities = c->stage.reduces_less != 0};
-}
-
-static unsigned lacking_revisions(const struct checkpoint *c) {
-  return (c->format <= UNREVISED_SET ? IR_REVISION_2 : 0u) |
-         (c->format <= UNSCOPED_SET ? IR_REVISION_3 : 0u) |
-         (c->format <= IDLE_ACCEPT_SET ? IR_REVISION_4 : 0u) |
-         (c->stage.has_readings != 0 ? 0u : IR_REVISION_5) |
-         (IR_REVISION_6 & ~(unsigned)c->stage.revisions);
+  c->stage.merging = l->merging;
+  c->stage.c_memory = C_MEMORY_KEPT;
+  c->stage.premises = l->how.premises;
+  old_checkpoint_set_stage(&c->stage, &l->how, is_automatic);
 }
 
 /* Reads the part of the header that is needed before the model is loaded. If the saved options
@@ -195,22 +137,8 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   struct sink *sink = c->sink;
   sink_section(sink, "checkpoint");
   l->process_slots = (uint32_t)sink_take_count(sink, UINT32_MAX);
-  c->stage = (struct checkpoint_stage){.merging = TS_MERGE_LEGACY,
-                                       .is_basic = true,
-                                       .reduces_less = true,
-                                       .keeps_slots = true,
-                                       .chosen = BUFFERS_CHOSE_BOUND | BUFFERS_CHOSE_WHEN_FULL};
-  c->has_job = c->format > OLDEST;
-  c->has_partitions = c->format > SEQUENTIAL;
-  if (c->format > OLDEST)
-    record_serialize(RECORD(stage_fields, 16), &c->stage, sink);
-  c->symmetry.is_lacking = true;
-  c->has_groups = c->format > ASYMMETRIC_SET;
-  c->has_audit = c->format > UNAUDITED_SET;
-  if (c->has_groups)
-    record_serialize(RECORD(symmetry_fields, 16), &c->symmetry, sink);
-  l->how.legacy = legacy_of(c);
-  c->lacking = lacking_revisions(c);
+  c->stage.chosen = BUFFERS_CHOSE_BOUND | BUFFERS_CHOSE_WHEN_FULL; /* unless the file says */
+  old_checkpoint_take_stage(sink, &c->writer, &c->stage, &l->how);
   c->resumed_memory = c->stage.c_memory;
   const uint64_t n = sink_take_count(sink, MAX_TEXT);
   char *found = arena_alloc(l->arena, n + 1);
@@ -250,7 +178,7 @@ static void report_failure(struct checkpoint *c, const char *why) {
 }
 
 static bool write_whole(struct checkpoint *c, struct search *search) {
-  if (sink_create(c->sink, c->write, FORMAT)) {
+  if (sink_create(c->sink, c->write, CHECKPOINT_FORMAT)) {
     put_head(c, c->sink);
     if (search != NULL)
       search_save(search, c->sink);
@@ -275,7 +203,7 @@ static uint64_t write_parts(struct checkpoint *c, const struct checkpoint_set *s
     if (!search_has_partition(search, i))
       continue;
     c->part = checkpoint_set_path(set, c->write, i);
-    if (sink_create(c->sink, c->part.at, SET_FORMAT)) {
+    if (sink_create(c->sink, c->part.at, CHECKPOINT_SET_FORMAT)) {
       checkpoint_set_serialize_part(set, i, c->sink);
       search_save_partition(search, i, c->sink);
     }
@@ -305,7 +233,7 @@ static bool write_set(struct checkpoint *c, struct search *search) {
   const uint64_t bytes = write_parts(c, &set, search, parallel->ranks, &failure);
   if (c->ranks->me > 0)
     return failure.status == 0;
-  if (failure.status == 0 && sink_create(c->sink, c->write, SET_FORMAT)) {
+  if (failure.status == 0 && sink_create(c->sink, c->write, CHECKPOINT_SET_FORMAT)) {
     checkpoint_set_serialize_manifest(&set, c->sink);
     put_head(c, c->sink);
   }
@@ -389,19 +317,9 @@ static const char *open_write(struct checkpoint *c, const char *given, struct ar
   options->write = write_file;
   options->context = c;
   /* Detect an unwritable file now, not after hours of searching. */
-  bool fine = sink_create(c->sink, c->write, FORMAT);
+  bool fine = sink_create(c->sink, c->write, CHECKPOINT_FORMAT);
   sink_drop(c->sink);
   return fine ? NULL : sink_why(c->sink);
-}
-
-/* Returns the format of the file, or 0 if the sink has refused it. */
-static uint32_t read_file(struct sink *sink, const char *path) {
-  uint32_t format = SET_FORMAT;
-  if (!sink_read(sink, path, OLDEST, &format))
-    return 0;
-  if (format <= UNNAMED_SET)
-    sink_set_unnamed(sink);
-  return format;
 }
 
 /* The resumed set is deleted after the next checkpoint, unless checkpoint_keep_old() has given
@@ -430,8 +348,8 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
     why = open_write(c, write, l->arena, options);
   if (why != NULL || c->resume == NULL)
     return why;
-  c->format = read_file(c->sink, c->resume);
-  if (c->format >= UNNAMED_SET && c->format % 2 == SET_FORMAT % 2)
+  c->writer.format = old_checkpoint_open(c->sink, c->resume);
+  if (old_checkpoint_is_set(c->writer.format))
     take_manifest(c);
   why = sink_is_ok(c->sink) ? take_head(c, l) : sink_why(c->sink);
   c->identity = sink_checksum(c->sink);
@@ -441,7 +359,7 @@ const char *checkpoint_open(struct checkpoint *c, const struct options *o, struc
 /* This and take_layout() read the end of what put_head() wrote. */
 static void take_model(struct checkpoint *c, const struct ts_shape *shape) {
   sink_expect(c->sink, shape->model_hash, "was written for another model");
-  if (c->has_partitions)
+  if (c->writer.has_partitions)
     sink_expect(c->sink, c->headers.value, "was written for a model with other headers");
 }
 
@@ -456,7 +374,7 @@ static void take_layout(struct checkpoint *c, const struct ts_shape *shape) {
 static void read_part(void *checkpoint, uint32_t part) {
   struct checkpoint *c = checkpoint;
   c->part = checkpoint_set_path(&c->resumed, c->resume, part);
-  if (read_file(c->sink, c->part.at) != 0)
+  if (old_checkpoint_open(c->sink, c->part.at) != 0)
     checkpoint_set_serialize_part(&c->resumed, part, c->sink);
 }
 
@@ -474,9 +392,20 @@ static void turn_to_parts(struct checkpoint *c, bool has_read_all,
 
 /* ---- searches that an earlier version may have got wrong ---- */
 
+static struct saved_search saved_search_of(const struct checkpoint *c, const struct loaded *l) {
+  return (struct saved_search){.writer = &c->writer,
+                               .model = l->model,
+                               .shape = l->ts->shape,
+                               .names_reductions = l->o->value[OPTION_REDUCE].given,
+                               .has_indirect_header = c->headers.has_indirect};
+}
+
 bool checkpoint_distrusts(struct checkpoint *c, const struct loaded *l,
                           const struct ts_shape *shape, bool uses_por) {
-  const char *feature = unsound_feature(c->format, l, shape->product_of != NULL, uses_por);
+  struct saved_search saved = saved_search_of(c, l);
+  saved.has_claim = shape->product_of != NULL;
+  saved.uses_por = uses_por;
+  const char *feature = corrections_of_search(&saved);
   if (c->distrusted == NULL)
     c->distrusted = feature;
   return feature != NULL;
@@ -490,22 +419,15 @@ static void report_distrust(const struct checkpoint *c) {
             c->resume, c->distrusted);
 }
 
-/* What the writer read differently, or NULL. It overlooked headers if it lacks revision 6. */
-static const char *outdated_feature(const struct checkpoint *c, const struct loaded *l) {
-  if (loaded_revisions(l) & c->lacking)
-    return "its rules of Promela";
-  if (c->headers.has_indirect && (c->lacking & IR_REVISION_6))
-    return "an #include with a macro, a comment or a continued line";
-  return c->resumed_memory == C_MEMORY_UNKNOWN ? unsound_embedded(l) : NULL;
-}
-
-/* The oldest format has only the hash of the product with a claim, which is not built yet. */
+/* A file without a job has only the hash of the product with a claim, which is not built yet.
+ */
 bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   const bool is_lost = c_memory_is_lost((enum c_memory)c->resumed_memory, l->ts);
-  const char *feature = outdated_feature(c, l);
+  const struct saved_search saved = saved_search_of(c, l);
+  const char *feature = corrections_of_model(&saved);
   if (feature == NULL && !is_lost)
     return false;
-  if (c->has_job) {
+  if (c->writer.has_job) {
     sink_section(c->sink, "job");
     sink_expect(c->sink, loaded_hash(l), "was written for another model");
   }
@@ -522,7 +444,7 @@ bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
  * could not rebuild their paths, so the search starts again. */
 static bool has_other_group(const struct checkpoint *c, const struct ts_shape *shape) {
   const bool differs =
-      sink_is_ok(c->sink) && c->symmetry.hash != checkpoint_group(shape, shape->renamings);
+      sink_is_ok(c->sink) && c->stage.group != checkpoint_group(shape, shape->renamings);
   if (differs && !c->typed->value[OPTION_QUIET].given)
     fprintf(
         c->typed->messages,

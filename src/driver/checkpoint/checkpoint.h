@@ -15,40 +15,14 @@
 
 #include "base/sink.h"
 #include "search/search.h"
-
-/* The versions of the automatic plan. The first makes bitstate searches breadth-first. */
-enum checkpoint_plan { CHECKPOINT_NO_PLAN = 0, CHECKPOINT_PLAN_BFS = 1, CHECKPOINT_PLAN = 2 };
-
-/* Settings that determine how the model is compiled and planned. Absent from format 14. */
-struct checkpoint_stage {
-  uint64_t merging;                             /* enum ts_merging */
-  uint64_t plan;                                /* enum checkpoint_plan */
-  uint64_t is_basic, reduces_less, keeps_slots; /* for struct legacy */
-  uint64_t c_memory;                            /* enum c_memory */
-  uint64_t has_readings;                        /* 1: the writer had IR_REVISION_5 */
-  uint64_t revisions; /* enum ir_revision: those from IR_REVISION_6 on */
-  uint64_t chosen;    /* enum buffers_chosen */
-  uint64_t premises;  /* enum premises_use */
-};
-
-/* What decides the representatives of symmetry reduction. Absent from formats up to 21. */
-struct checkpoint_symmetry {
-  uint64_t is_lacking; /* for struct legacy */
-  uint64_t hash;       /* identifies the saved search's group; 0 if it has none */
-};
+#include "upgrade/old_checkpoint.h"
 
 struct checkpoint {
   struct checkpoint_stage stage;
-  struct checkpoint_symmetry symmetry;
-  const char *write, *resume; /* paths, or NULL */
-  uint32_t format;            /* the format of the resumed file */
-  const char *distrusted;     /* the feature that forces a saved search to restart, or NULL */
-  bool is_resumed;            /* later searches of the command start afresh */
-  bool has_job;               /* the resumed file has the section of put_job() */
-  bool has_partitions;        /* the resumed file has each search's number of partitions */
-  bool has_groups;            /* the resumed file has checkpoint_group() of each result */
-  bool has_audit;             /* the resumed file has what the audits have found */
-  unsigned lacking;        /* enum ir_revision: the later ones that its writer did not have */
+  struct checkpoint_writer writer; /* of the resumed file */
+  const char *write, *resume;      /* paths, or NULL */
+  const char *distrusted;  /* the feature that forces a saved search to restart, or NULL */
+  bool is_resumed;         /* later searches of the command start afresh */
   uint64_t resumed_memory; /* stage.c_memory of the resumed file */
   uint32_t partitions;     /* 0: the resumed search is sequential */
   void (*put_job)(void *context, struct sink *); /* saves the caller's other progress */
@@ -75,10 +49,13 @@ struct checkpoint {
 };
 
 /* Reads --checkpoint, --resume and the header of the file to resume, from which it restores
- * the process slots, options and struct legacy. Returns an error message, or NULL. Strings are
+ * the process slots and the options. Returns an error message, or NULL. Strings are
  * allocated in the model's arena. */
 const char *checkpoint_open(struct checkpoint *, const struct options *, struct loaded *,
                             struct search_checkpoint_options *);
+/* Lets the model be read as for the resumed search, with its statement merging, its use of
+ * premises and its properties, so that it has the same states. Call after methods_read(). */
+void checkpoint_instruct_loader(const struct checkpoint *, struct loaded *);
 /* Notes how the model was compiled and planned, for the files that will be written. */
 void checkpoint_set_stage(struct checkpoint *, const struct loaded *, bool is_automatic);
 /* Formats the message that the file was written with other options, followed by the detail. */

@@ -15,7 +15,6 @@
 
 enum kind { MANIFEST, PART };
 
-/* The last numbers of FIELD() and RECORD() describe older files, which hold raw structs. */
 #define FIELD(...) RECORD_FIELD(struct checkpoint_set, __VA_ARGS__)
 static const struct record_field set_fields[] = {
     FIELD("id", id, 0),

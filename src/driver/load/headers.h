@@ -8,10 +8,8 @@
 #include "driver/load/loaded.h"
 
 struct headers_hash {
-  uint64_t value; /* a hash of the headers' contents; 0 if there are none */
-  /* Some header is found only through a macro, a comment or the like. Checkpoints up to version
-   * 1.1.0 do not cover it. */
-  bool has_indirect;
+  uint64_t value;    /* a hash of the headers' contents; 0 if there are none */
+  bool has_indirect; /* some header is found only through a macro, a comment or the like */
 };
 
 /* The model must be parsed. */

@@ -82,11 +82,4 @@ static inline bool loaded_keeps_basic(const struct loaded *l) {
          (options_keep_going(l->o) && l->named == 0 && !l->o->is_for_spin);
 }
 
-/* The revisions from 2 on that have changed the model. */
-static inline unsigned loaded_revisions(const struct loaded *l) {
-  return l->model == NULL
-             ? 0
-             : l->model->revised & ~l->model->legacy.unrevised & IR_LATER_REVISIONS;
-}
-
 #endif

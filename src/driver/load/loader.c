@@ -414,7 +414,7 @@ bool loaded_start(struct loaded *l, const struct options *o) {
 static bool read_source(struct loaded *l) {
   const struct given_model *given = l->o->model;
   const char *why = NULL;
-  if (l->how.legacy.unrevised & IR_LATER_REVISIONS) /* a trail has it parsed a second time */
+  if (l->source != NULL) /* it is parsed a second time */
     return true;
   if (given != NULL) {
     l->how.functions = given->functions;

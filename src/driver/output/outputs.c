@@ -8,6 +8,7 @@
 #include "base/source.h"
 #include "report/format/outfile.h"
 #include "report/result/junit.h"
+#include "upgrade/old_trail.h"
 
 #include <errno.h>
 #include <string.h>
@@ -104,13 +105,12 @@ static void record_labels(const struct loaded *l, struct trailfile *trail) {
       l->how.progress && (matters || l->how.as_spin) && strcmp(claim, "progress") != 0;
 }
 
-/* `is_revised` says that earlier rules of the language read this model differently. */
 struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
                                const struct rerun *rerun, const struct outcome *outcome) {
   struct trailfile trail = {
       .model = outcome->shape->name,
       .shape = outcome->shape,
-      .model_hash = loaded_hash(l) + loaded_revisions(l) / 2,
+      .model_hash = loaded_hash(l) + old_trail_hash_offset(l->model),
       .claim = outcome->shape->product_of == NULL ? NULL : outcome->shape->product_of->name,
       .is_generalised =
           outcome->shape->product_of != NULL && outcome->shape->product_of->is_generalised,
@@ -120,7 +120,6 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
       .invariant = plan->invariant,
       .places = outcome->shape->process_slots,
       .merges = (l->reductions & REDUCE_MERGE) != 0,
-      .is_revised = l->model != NULL && (l->model->revised & IR_REVISION_1),
       .merging = l->merging,
       .merges_selects = l->model != NULL && l->model->merges_selects,
       .paths = outcome->paths};

@@ -13,6 +13,7 @@
 #include "report/trail/why.h"
 #include "ts/fairness.h"
 #include "ts/memory.h"
+#include "upgrade/old_checkpoint.h"
 
 /* Longer counterexamples are cut in the middle; `cairn trail` shows all of them. */
 #define CHECK_STEPS_HEAD 50u
@@ -192,11 +193,7 @@ void print_warnings(const struct variants *variants, const struct loaded *search
     add_truncations(l, searched->ts, outcome, diag);
     add_endless(l, outcome, diag);
     add_idle_marks(l, safety, diag);
-    if (l->model != NULL && (l->model->revised & l->model->legacy.unrevised))
-      diag_warning(diag, (struct span){0},
-                   "the search was resumed under the rules of the version that began it, which "
-                   "have been corrected for this model (docs/reference/checkpoints.md): "
-                   "check it afresh to apply them");
+    old_checkpoint_warn(l->model, diag);
     loaded_print_diag(l, diag);
   } else {
     fputs("warning: no memory was left to show the warnings of this run\n", l->o->messages);

@@ -18,17 +18,15 @@
 #include <string.h>
 #include <sys/stat.h>
 
-enum { NEWEST_FORMAT = 9 };
-static_assert(NEWEST_FORMAT <= 9, "read_head() reads one digit");
+static_assert(TRAILFILE_FORMAT <= 9, "read_head() reads one digit");
 
 struct reader {
   struct arena *arena;
   struct diag *diag;
   const struct source *source;
-  uint32_t at;      /* next byte */
-  uint32_t end;     /* the end of the current line, without its newline */
-  bool has_options; /* format 2 and later */
-  bool has_claims;  /* format 3 and later */
+  uint32_t at;  /* next byte */
+  uint32_t end; /* the end of the current line, without its newline */
+  struct trailfile_format format;
   struct {
     uint32_t *at;
     uint32_t n, capacity;
@@ -86,6 +84,16 @@ static bool take_number(struct reader *r, uint32_t *value) {
   }
   *value = (uint32_t)number;
   return true;
+}
+
+/* Like take_word(), at the start of a line that the format may lack. */
+static bool take_optional(struct reader *r, enum trailfile_lines kind, const char *word) {
+  return !(r->format.lacks & kind) && take_word(r, word);
+}
+
+/* Ends a line before "initial", and makes the next one current. */
+static bool continue_head(struct reader *r) {
+  return finish_line(r) && next_line(r, "'initial'");
 }
 
 static bool take_space(struct reader *r) {
@@ -155,23 +163,24 @@ static bool reject_spin_trail(const struct reader *r) {
   return true;
 }
 
-static bool read_head(struct reader *r, struct trailfile *trail) {
-  if (!next_line(r, "'cairn trail 3'") || reject_spin_trail(r))
+static bool read_head(struct reader *r, const struct trailfile_format *formats,
+                      struct trailfile *trail) {
+  if (!next_line(r, "'cairn trail'") || reject_spin_trail(r))
     return false;
   if (!take_word(r, "cairn trail "))
-    return damaged(r, "'cairn trail 3'");
+    return damaged(r, "'cairn trail'");
   const int format = r->source->text[r->at] - '0';
-  if (r->end - r->at != 1 || format < 1 || format > NEWEST_FORMAT) {
+  if (r->end - r->at != 1 || format < 1 || format > TRAILFILE_FORMAT) {
     struct span span = {r->source, r->at, r->end};
     diag_error(r->diag, span, "this version reads trails of formats 1 to %d only",
-               NEWEST_FORMAT);
+               TRAILFILE_FORMAT);
     return false;
   }
   r->at = r->end;
   trail->format = (uint32_t)format;
-  r->has_options = trail->format >= 2;
-  r->has_claims = trail->format >= 3;
-  trail->merging = trail->format >= 4 ? TS_MERGE_DEFAULT : TS_MERGE_LEGACY;
+  if (formats != NULL)
+    r->format = formats[format];
+  trail->merging = r->format.merging;
   if (!finish_line(r) || !next_line(r, "'model'"))
     return false;
   if (!take_word(r, "model "))
@@ -193,7 +202,7 @@ static bool read_texts(struct reader *r, const char *word, const char *const **t
   } list = {0};
   while (take_word(r, word)) {
     const char **slot = ARENA_PUSH(r->arena, &list);
-    if (!take_text(r, slot) || !finish_line(r) || !next_line(r, "'initial'"))
+    if (!take_text(r, slot) || !continue_head(r))
       return false;
   }
   *text = list.at;
@@ -204,7 +213,8 @@ static bool read_texts(struct reader *r, const char *word, const char *const **t
 static bool read_options(struct reader *r, struct trailfile *trail) {
   if (!next_line(r, "'initial'"))
     return false;
-  if (r->has_options && !read_texts(r, "option ", &trail->option, &trail->n_options))
+  if (!(r->format.lacks & TRAILFILE_OPTIONS) &&
+      !read_texts(r, "option ", &trail->option, &trail->n_options))
     return false;
   return read_texts(r, "invariant ", &trail->invariant, &trail->n_invariants);
 }
@@ -220,53 +230,40 @@ static bool read_places(struct reader *r, uint32_t *places) {
     r->at = at;
     return damaged(r, "a number of processes from 1 to 255");
   }
-  return finish_line(r) && next_line(r, "'initial'");
+  return continue_head(r);
 }
 
-/* Present only if a search begun by an earlier release needs format 4. */
-static bool read_legacy(struct reader *r, struct trailfile *trail) {
-  if (trail->format < 4 || !take_word(r, "legacy"))
-    return true;
-  trail->merging = TS_MERGE_LEGACY;
-  return finish_line(r) && next_line(r, "'initial'");
+/* Reads an optional line without a value. */
+static bool read_flag(struct reader *r, const char *line, bool *is_there) {
+  *is_there = take_word(r, line);
+  return !*is_there || continue_head(r);
 }
 
-/* Present only if statements were merged. "fair" is the rule for --fairness, which also
- * preserves which processes are enabled. */
+/* "fair" is the rule for --fairness, which also preserves which processes are enabled. */
 static bool read_merge(struct reader *r, struct trailfile *trail) {
+  if (take_optional(r, TRAILFILE_RULES, "legacy")) {
+    trail->merging = TS_MERGE_LEGACY;
+    if (!continue_head(r))
+      return false;
+  }
   trail->merges = take_word(r, "merge");
   if (trail->merges && trail->merging == TS_MERGE_DEFAULT && take_word(r, " fair"))
     trail->merging = TS_MERGE_FAIR;
   trail->merges_selects =
       trail->merges && trail->merging == TS_MERGE_DEFAULT && take_word(r, " select");
-  return !trail->merges || (finish_line(r) && next_line(r, "'initial'"));
-}
-
-/* Reads an optional line which says that accept or progress labels were checked too. */
-static bool read_labels(struct reader *r, const char *line, bool *is_there) {
-  *is_there = take_word(r, line);
-  return !*is_there || (finish_line(r) && next_line(r, "'initial'"));
-}
-
-/* Present exactly in format 9. */
-static bool read_premises(struct reader *r, struct trailfile *trail) {
-  trail->has_pairs = trail->format >= 9;
-  return !trail->has_pairs || ((take_word(r, "premises") || damaged(r, "'premises'")) &&
-                               finish_line(r) && next_line(r, "'initial'"));
+  return !trail->merges || continue_head(r);
 }
 
 /* Present only if a claim ran with the model. */
 static bool read_claim(struct reader *r, struct trailfile *trail) {
-  if (!r->has_claims || !take_word(r, "claim "))
+  if (!take_optional(r, TRAILFILE_CLAIM, "claim "))
     return true;
-  if (!take_text(r, &trail->claim) || !finish_line(r) || !next_line(r, "'initial'"))
-    return false;
-  trail->is_generalised = take_word(r, "general");
-  return !trail->is_generalised || (finish_line(r) && next_line(r, "'initial'"));
+  return take_text(r, &trail->claim) && continue_head(r) &&
+         read_flag(r, "general", &trail->is_generalised);
 }
 
 static bool read_fairness(struct reader *r, struct trailfile *trail) {
-  if (trail->format < 4 || trail->claim == NULL || !take_word(r, "fairness "))
+  if (trail->claim == NULL || !take_optional(r, TRAILFILE_RULES, "fairness "))
     return true;
   if (take_word(r, "weak"))
     trail->fairness = SEARCH_WEAK;
@@ -274,10 +271,9 @@ static bool read_fairness(struct reader *r, struct trailfile *trail) {
     trail->fairness = SEARCH_STRONG;
   else
     return damaged(r, "'weak' or 'strong'");
-  return finish_line(r) && next_line(r, "'initial'");
+  return continue_head(r);
 }
 
-/* Format 5 has at least one path, and earlier formats have none. */
 static bool read_paths(struct reader *r, struct trailfile *trail) {
   struct {
     struct ts_path *at;
@@ -287,7 +283,7 @@ static bool read_paths(struct reader *r, struct trailfile *trail) {
     uint32_t *at;
     uint32_t n, capacity;
   } actions = {0};
-  while (trail->format >= 5 && take_word(r, "path ")) {
+  while (take_optional(r, TRAILFILE_PATHS, "path ")) {
     struct ts_path *path = ARENA_PUSH(r->arena, &paths);
     *path = (struct ts_path){.first = actions.n};
     if (!take_number(r, &path->choice))
@@ -297,17 +293,17 @@ static bool read_paths(struct reader *r, struct trailfile *trail) {
         return false;
     if (path->n == 0)
       return damaged(r, "the actions of the path");
-    if (!finish_line(r) || !next_line(r, "'initial'"))
+    if (!continue_head(r))
       return false;
   }
   trail->paths = (struct ts_paths){paths.at, actions.at, paths.n};
-  return trail->format != 5 || paths.n > 0 || damaged(r, "'path'");
+  return paths.n > 0 || !(r->format.needs & TRAILFILE_PATHS) || damaged(r, "'path'");
 }
 
-/* Format 7 names the actions of the run, in ascending order. */
+/* Reads the names of the actions of the run, in ascending order. */
 static bool read_statements(struct reader *r, struct trailfile *trail) {
   struct statements *s = &trail->statements;
-  while (trail->format >= 7 && take_word(r, "statement ")) {
+  while (take_optional(r, TRAILFILE_STATEMENTS, "statement ")) {
     struct statement *own = ARENA_PUSH(r->arena, s);
     const uint32_t at = r->at;
     if (!take_number(r, &own->action))
@@ -317,13 +313,13 @@ static bool read_statements(struct reader *r, struct trailfile *trail) {
       return damaged(r, "a higher number than in the line before");
     }
     if (!take_space(r) || !take_number(r, &own->rank) || !take_space(r) ||
-        !take_text(r, &own->name) || !finish_line(r) || !next_line(r, "'initial'"))
+        !take_text(r, &own->name) || !continue_head(r))
       return false;
   }
   return true;
 }
 
-/* An action, which must have a line "statement" if the format has those. */
+/* An action, which must have a line "statement" if the trail has those. */
 static bool take_action(struct reader *r, struct statements *s, uint32_t *action) {
   const uint32_t at = r->at;
   if (!take_number(r, action))
@@ -339,7 +335,7 @@ static bool take_action(struct reader *r, struct statements *s, uint32_t *action
 
 /* Present only for a lasso. The line after it becomes current. */
 static bool read_cycle(struct reader *r, struct search_trail *trail) {
-  if (!r->has_claims || !take_word(r, "cycle "))
+  if (!take_optional(r, TRAILFILE_CLAIM, "cycle "))
     return true;
   uint32_t at = r->at;
   if (!take_number(r, &trail->n_cycle))
@@ -369,7 +365,8 @@ static bool read_events(struct reader *r, struct trailfile *file) {
     return damaged(r, "no more events than the file has lines");
   }
   trail->event = ARENA_ARRAY(r->arena, trail->n_events, struct ts_event);
-  if (file->format == 7 || file->format == 8 || s->n > 0)
+  if (s->n > 0 || (r->format.needs & TRAILFILE_STATEMENTS) ||
+      (trail->n_events == 0 && !(r->format.lacks & TRAILFILE_STATEMENTS)))
     s->first = ARENA_ARRAY(r->arena, trail->n_events + (size_t)1, uint32_t);
   for (uint32_t i = 0, inner; i < trail->n_events; i++) {
     if (!next_line(r, "an event") || !take_action(r, s, &trail->event[i].action) ||
@@ -417,21 +414,19 @@ static bool read_error(struct reader *r, struct search_error *error) {
   return finish_line(r);
 }
 
-/* Format 6 always has a cause, and format 7 may have one. */
+/* The line after it becomes current. */
 static bool read_cause(struct reader *r, struct trailfile *trail) {
-  if (trail->format < 6 || (trail->format > 6 && r->source->text[r->at] != 'c'))
-    return true;
-  return next_line(r, "'cause'") && (take_word(r, "cause ") || damaged(r, "'cause'")) &&
-         take_text(r, &trail->cause) && finish_line(r);
+  if (!next_line(r, "'end'"))
+    return false;
+  if (!take_optional(r, TRAILFILE_CAUSE, "cause "))
+    return !(r->format.needs & TRAILFILE_CAUSE) || damaged(r, "'cause'");
+  return take_text(r, &trail->cause) && finish_line(r) && next_line(r, "'end'");
 }
 
-/* Format 8 has a purpose, with any number of remarks, and format 9 may have one. The line after
- * them becomes current. */
+/* A purpose has any number of remarks. The line after them becomes current. */
 static bool read_remarks(struct reader *r, struct trailfile *trail) {
-  if (trail->format < 8)
-    return true;
-  if (!take_word(r, "purpose "))
-    return trail->format > 8 || damaged(r, "'purpose'");
+  if (!take_optional(r, TRAILFILE_PURPOSE, "purpose "))
+    return !(r->format.needs & TRAILFILE_PURPOSE) || damaged(r, "'purpose'");
   if (!take_text(r, &trail->purpose))
     return false;
   for (uint32_t least = 1; finish_line(r) && next_line(r, "'end'");) {
@@ -450,18 +445,18 @@ static bool read_remarks(struct reader *r, struct trailfile *trail) {
 }
 
 bool trailfile_read(struct arena *arena, struct diag *diag, const struct source *source,
-                    struct trailfile *trail) {
+                    const struct trailfile_format *formats, struct trailfile *trail) {
   struct reader r = {.arena = arena, .diag = diag, .source = source};
   *trail = (struct trailfile){0};
-  if (!read_head(&r, trail) || !read_options(&r, trail) || !read_places(&r, &trail->places) ||
-      !read_legacy(&r, trail) || !read_merge(&r, trail) ||
-      !read_labels(&r, "labels acceptance", &trail->acceptance) ||
-      !read_labels(&r, "labels progress", &trail->progress) || !read_premises(&r, trail) ||
+  if (!read_head(&r, formats, trail) || !read_options(&r, trail) ||
+      !read_places(&r, &trail->places) || !read_merge(&r, trail) ||
+      !read_flag(&r, "labels acceptance", &trail->acceptance) ||
+      !read_flag(&r, "labels progress", &trail->progress) ||
+      (!(r.format.lacks & TRAILFILE_PREMISES) &&
+       !read_flag(&r, "premises", &trail->has_pairs)) ||
       !read_claim(&r, trail) || !read_fairness(&r, trail) || !read_paths(&r, trail) ||
       !read_statements(&r, trail) || !read_events(&r, trail) ||
-      !read_error(&r, &trail->error) || !read_cause(&r, trail))
-    return false;
-  if (!next_line(&r, "'end'") || !read_remarks(&r, trail))
+      !read_error(&r, &trail->error) || !read_cause(&r, trail) || !read_remarks(&r, trail))
     return false;
   if (!take_word(&r, "end"))
     return damaged(&r, "'end'");
@@ -501,26 +496,9 @@ static const char *cause_of(const struct trailfile *trail, char buffer[CAUSE_TEX
   return cause_text(trail->shape, &trail->error, buffer) ? buffer : NULL;
 }
 
-static int format_of(const struct trailfile *trail) {
-  const bool is_new = (trail->merges || trail->is_revised) && trail->merging != TS_MERGE_LEGACY;
-  char buffer[CAUSE_TEXT];
-  if (trail->has_pairs)
-    return 9;
-  if (trail->statements.first != NULL)
-    return trail->purpose != NULL ? 8 : 7;
-  if (cause_of(trail, buffer) != NULL)
-    return 6;
-  if (trail->paths.n > 0)
-    return 5;
-  return is_new || has_fairness(trail) || trail->acceptance || trail->progress ? 4 : 3;
-}
-
-/* Writes only the first lines: the format, the model, its options and the invariants. The
- * format is the oldest that can hold the trail, so that earlier releases can read it where
- * possible. */
+/* Writes only the first lines: the format, the model, its options and the invariants. */
 static void trailfile_write_head(FILE *out, const struct trailfile *trail) {
-  assert(format_of(trail) <= NEWEST_FORMAT);
-  fprintf(out, "cairn trail %d\nmodel %016llx ", format_of(trail),
+  fprintf(out, "cairn trail %d\nmodel %016llx ", TRAILFILE_FORMAT,
           (unsigned long long)trail->model_hash);
   write_escaped(out, trail->model);
   fputc('\n', out);
@@ -574,7 +552,7 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
   trailfile_write_head(out, trail);
   if (trail->places > 0)
     fprintf(out, "places %u\n", trail->places);
-  if (trail->merging == TS_MERGE_LEGACY && format_of(trail) >= 4)
+  if (trail->merging == TS_MERGE_LEGACY)
     fputs("legacy\n", out);
   if (trail->merges)
     fputs(trail->merging == TS_MERGE_FAIR ? "merge fair\n"
@@ -604,7 +582,7 @@ void trailfile_write(FILE *out, const struct trailfile *trail) {
     fprintf(out, "%u", error->index);
   fprintf(out, " %s\n", error->in_last_event ? "in" : "after");
   write_texts(out, "cause ", &cause, cause != NULL);
-  if (format_of(trail) >= 8 && trail->purpose != NULL) {
+  if (trail->purpose != NULL) {
     write_texts(out, "purpose ", &trail->purpose, 1);
     for (uint32_t i = 0; i < trail->remarks.n; i++) {
       fprintf(out, "remark %u ", trail->remarks.at[i].step);

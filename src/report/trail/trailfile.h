@@ -8,7 +8,7 @@
  *   invariant EXPR                one line per --invariant
  *   places 32                     the number of process slots, if it had to grow; for a
  *                                 net, the bits of the widened counters
- *   legacy                        read the model as in version 3
+ *   legacy                        the search was begun by a release with TS_MERGE_LEGACY
  *   merge [fair|select]           statements were merged
  *   labels acceptance             or progress, or both lines: these were also checked
  *   premises                      the fairness premises of formulas were not translated
@@ -32,12 +32,7 @@
  * In names and expressions, control bytes and backslashes are written \xHH. The hash covers the
  * text, the options and the invariants, so it shows whether the model was edited.
  *
- * Version 9 is written if there is a line `premises`; its other lines are optional. Else, if
- * the statements are known, version 7 is written, or 8 with a purpose. Otherwise it is 6 if
- * there is a cause, or 5 if there are paths. With paths, the model's choice 2 i + 1 selects
- * path i (ts/paths.h). Version 3 is read with TS_MERGE_LEGACY and revision 0 of the language.
- * It is still written if neither matters and no fairness was assumed. Versions 1 and 2 can be
- * read; they have no claims or cycles, and 1 has no options.
+ * With paths, the model's choice 2 i + 1 selects path i (ts/paths.h).
  */
 #ifndef CAIRN_REPORT_TRAILFILE_H
 #define CAIRN_REPORT_TRAILFILE_H
@@ -50,6 +45,26 @@
 #include "ts/paths.h"
 
 #define TRAILFILE_MAX_PLACES 255u
+
+enum { TRAILFILE_FORMAT = 9 };
+
+/* Kinds of lines, which are all optional in the current format. */
+enum trailfile_lines {
+  TRAILFILE_OPTIONS = 1,
+  TRAILFILE_CLAIM = 2, /* and "cycle" */
+  TRAILFILE_RULES = 4, /* "legacy", "fairness", and the word after "merge" */
+  TRAILFILE_PATHS = 8,
+  TRAILFILE_CAUSE = 16,
+  TRAILFILE_STATEMENTS = 32,
+  TRAILFILE_PURPOSE = 64, /* and "remark" */
+  TRAILFILE_PREMISES = 128
+};
+
+/* How another format differs from the current one. */
+struct trailfile_format {
+  unsigned lacks, needs; /* enum trailfile_lines */
+  enum ts_merging merging;
+};
 
 struct trailfile {
   uint32_t format; /* the format number, if the file was read */
@@ -67,12 +82,11 @@ struct trailfile {
   enum ts_merging merging;       /* by this rule */
   bool merges_selects;           /* the loop of a `select` is merged too */
   bool acceptance, progress;     /* labels checked along with the claim, if that matters */
-  bool is_revised;              /* for writing: the model means something else under format 3 */
-  const char *cause;            /* what caused the error, or NULL */
-  const struct ts_shape *shape; /* for writing: gives the cause if that is NULL; or NULL */
-  struct ts_paths paths;        /* n is 0: the choices are those of the model */
-  struct statements statements; /* `first` is NULL if the trail has none */
-  const char *purpose;          /* may be NULL */
+  const char *cause;             /* what caused the error, or NULL */
+  const struct ts_shape *shape;  /* for writing: gives the cause if that is NULL; or NULL */
+  struct ts_paths paths;         /* n is 0: the choices are those of the model */
+  struct statements statements;  /* `first` is NULL if the trail has none */
+  const char *purpose;           /* may be NULL */
   struct remarks remarks;
   struct search_error error; /* includes the trail, whose events live in the arena */
 };
@@ -85,7 +99,9 @@ void trailfile_write(FILE *out, const struct trailfile *);
 bool trailfile_is_other(const char *path, const struct trailfile *);
 
 /* Parses a trail strictly. On anything unexpected it reports one error with its position and
- * returns false. Memory use is proportional to the length of the text. */
-bool trailfile_read(struct arena *, struct diag *, const struct source *, struct trailfile *);
+ * returns false. Memory use is proportional to the length of the text. `formats` has an entry
+ * for each number up to TRAILFILE_FORMAT; NULL takes each for the current format. */
+bool trailfile_read(struct arena *, struct diag *, const struct source *,
+                    const struct trailfile_format *formats, struct trailfile *);
 
 #endif

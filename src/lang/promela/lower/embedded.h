@@ -135,11 +135,6 @@ bool embedded_is_hidden_state(const struct promela_c_global *);
 /* The last name in a C declaration. */
 const char *embedded_declared_name(struct arena *, const char *text);
 
-/* ---- c_numbers.c ---- */
-
-/* Whether the C outside processes certainly declares nothing but small numbers in the state. */
-bool embedded_declares_numbers(const struct promela_lower *);
-
 /* ---- c_initial.c ---- */
 
 /* Gives a member the initial value of its variable before any of the user's C runs. */

@@ -247,8 +247,7 @@ static void put_hidden(struct promela_lower *l) {
 void lower_embedded(struct promela_lower *l) {
   if (l->ir.embedded == NULL)
     l->ir.embedded = ARENA_NEW(l->arena, struct ir_embedded);
-  l->ir.embedded->has_only_numbers =
-      !l->ir.embedded->has_memory && embedded_declares_numbers(l);
+  l->ir.embedded->has_undeclared = l->ir.embedded->has_memory;
   l->ir.embedded->has_memory |= l->model->c_globals.n > 0;
   embedded_add_states(l);
   const struct embedded_name *self = embedded_name(l, "_this");

@@ -1,13 +1,10 @@
-/* c_numbers.c - recognises embedded C whose data are all small numbers in the state.
- *
- * The checkpoints of earlier releases do not say whether their states depend on untracked
- * memory or on pointers (driver/checkpoint/c_memory.h). Their searches can go on only in such a
- * model. Any text that is not understood here counts against it.
- */
-#include "lang/promela/lower/embedded.h"
+/* c_numbers.c - see c_numbers.h. Any text that is not understood here counts against it. */
+#include "upgrade/c_numbers.h"
 
 #include "base/ascii.h"
+#include "lang/promela/lower/embedded.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* Whether the text has no other signs than these. */
@@ -54,16 +51,19 @@ static bool are_numbers(const struct promela_model *model, const char *text, boo
   return has_only_signs(text, ";");
 }
 
-/* An initial value rules it out too, since those releases computed them differently. */
-bool embedded_declares_numbers(const struct promela_lower *l) {
-  for (uint32_t i = 0; i < l->model->c_globals.n; i++) {
-    const struct promela_c_global *part = &l->model->c_globals.at[i];
+/* An initial value or a hidden global rules it out too, since those releases treated them
+ * differently (`separates_c` in ir/legacy.h). */
+bool c_numbers_suffice(struct ir_model *m) {
+  assert(m->embedded != NULL);
+  const struct promela_model *model = lower_of(m)->model;
+  for (uint32_t i = 0; i < model->c_globals.n; i++) {
+    const struct promela_c_global *part = &model->c_globals.at[i];
     const bool is_state = part->kind == PROMELA_C_STATE;
     if (is_state && part->text[2] != NULL)
       return false;
     if (part->kind != PROMELA_C_TRACK &&
-        !are_numbers(l->model, part->text[0], is_state && !embedded_is_hidden_state(part)))
+        !are_numbers(model, part->text[0], is_state && !embedded_is_hidden_state(part)))
       return false;
   }
-  return true;
+  return !m->embedded->has_undeclared && m->embedded->hidden.n == 0;
 }

@@ -1,0 +1,131 @@
+/* old_checkpoint.c - see old_checkpoint.h. */
+#include "upgrade/old_checkpoint.h"
+
+#include "base/record.h"
+
+/* From UNNAMED_SET on, the odd formats are those of sets, and each follows its single file. */
+enum format {
+  OLDEST = 14,         /* it has neither a stage nor a job */
+  SEQUENTIAL = 15,     /* the last without partitions */
+  UNNAMED_SET = 17,    /* the last with raw structs */
+  ASYMMETRIC_SET = 21, /* the last without symmetry reduction */
+  UNAUDITED_SET = 23   /* the last without the audit */
+};
+
+/* The versions of the automatic plan. The first makes bitstate searches breadth-first. */
+enum { NO_PLAN, PLAN_BFS, PLAN };
+
+#define FIELD(...) RECORD_FIELD(struct checkpoint_stage, __VA_ARGS__)
+static const struct record_field stage_fields[] = {
+    FIELD("merging", merging, 0),
+    FIELD("is_automatic", plan, 8),
+    FIELD("is_basic", is_basic, RECORD_ADDED),
+    FIELD("reduces_less", reduces_less, RECORD_ADDED),
+    FIELD("keeps_slots", keeps_slots, RECORD_ADDED),
+    FIELD("c_memory", c_memory, RECORD_ADDED),
+    FIELD("has_readings", has_readings, RECORD_ADDED),
+    FIELD("revisions", revisions, RECORD_ADDED),
+    FIELD("chosen", chosen, RECORD_ADDED),
+    FIELD("premises", premises, RECORD_ADDED),
+};
+static const struct record_field symmetry_fields[] = {
+    FIELD("is_lacking", lacks_symmetry, 0),
+    FIELD("hash", group, 8),
+};
+#undef FIELD
+
+/* ---- reading ---- */
+
+uint32_t old_checkpoint_open(struct sink *sink, const char *path) {
+  uint32_t format = CHECKPOINT_SET_FORMAT;
+  if (!sink_read(sink, path, OLDEST, &format))
+    return 0;
+  if (format <= UNNAMED_SET)
+    sink_set_unnamed(sink);
+  return format;
+}
+
+bool old_checkpoint_is_set(uint32_t format) {
+  return format >= UNNAMED_SET && format % 2 == 1;
+}
+
+static struct legacy switches_of(const struct checkpoint_stage *stage) {
+  const bool is_oldest = stage->merging == TS_MERGE_LEGACY;
+  return (struct legacy){.unrevised = is_oldest ? IR_REVISION_1 : 0,
+                         .is_verbatim = is_oldest,
+                         .is_basic = stage->is_basic != 0,
+                         .lacks_symmetry = stage->lacks_symmetry != 0,
+                         .keeps_bfs = stage->plan == PLAN_BFS,
+                         .keeps_slots = stage->keeps_slots != 0,
+                         .keeps_selects = stage->reduces_less != 0,
+                         .keeps_priorities = stage->reduces_less != 0};
+}
+
+/* A field that the file lacks gets the value of the oldest format. */
+void old_checkpoint_take_stage(struct sink *sink, struct checkpoint_writer *writer,
+                               struct checkpoint_stage *stage, struct language_options *how) {
+  *stage = (struct checkpoint_stage){.merging = TS_MERGE_LEGACY,
+                                     .chosen = stage->chosen,
+                                     .is_basic = true,
+                                     .reduces_less = true,
+                                     .keeps_slots = true,
+                                     .lacks_symmetry = true};
+  writer->has_job = writer->format > OLDEST;
+  writer->has_partitions = writer->format > SEQUENTIAL;
+  writer->has_groups = writer->format > ASYMMETRIC_SET;
+  writer->has_audit = writer->format > UNAUDITED_SET;
+  if (writer->has_job)
+    record_serialize(RECORD(stage_fields, 16), stage, sink);
+  if (writer->has_groups)
+    record_serialize(RECORD(symmetry_fields, 16), stage, sink);
+  writer->revisions = (unsigned)stage->revisions | (stage->has_readings ? IR_REVISION_5 : 0u);
+  writer->has_tested_c = stage->c_memory != 0;
+  how->legacy = switches_of(stage);
+}
+
+void old_checkpoint_restore_labels(const struct checkpoint_writer *writer,
+                                   struct language_options *how) {
+  if (writer->revisions & IR_REVISION_7)
+    return;
+  how->legacy.unrevised |= IR_REVISION_7;
+  how->acceptance = false;
+}
+
+/* ---- writing ---- */
+
+void old_checkpoint_set_stage(struct checkpoint_stage *stage,
+                              const struct language_options *how, bool is_automatic) {
+  const struct legacy *old = &how->legacy;
+  stage->plan = !is_automatic ? NO_PLAN : old->keeps_bfs ? PLAN_BFS : PLAN;
+  stage->is_basic = old->is_basic;
+  stage->reduces_less = old->keeps_selects;
+  stage->keeps_slots = old->keeps_slots;
+  stage->lacks_symmetry = old->lacks_symmetry;
+  stage->has_readings = true;
+  stage->revisions = corrections_revisions() & ~(IR_REVISION_6 - 1u) & ~old->unrevised;
+}
+
+void old_checkpoint_put_stage(struct checkpoint_stage *stage, struct sink *sink) {
+  record_serialize(RECORD(stage_fields, 16), stage, sink);
+  record_serialize(RECORD(symmetry_fields, 16), stage, sink);
+}
+
+/* ---- searches that go on under old rules ---- */
+
+bool old_checkpoint_has_old_rules(const struct ir_model *model, const struct ts_shape *shape) {
+  const unsigned labels = ts_notes(shape)->has_accepting ? IR_REVISION_7 : 0;
+  return model != NULL && ((model->revised | labels) & model->legacy.unrevised) != 0;
+}
+
+void old_checkpoint_keep_names(struct language_options *fresh,
+                               const struct language_options *resumed) {
+  fresh->legacy.keeps_formula_numbers = (resumed->legacy.unrevised & IR_REVISION_1) != 0;
+}
+
+void old_checkpoint_warn(const struct ir_model *model, struct diag *diag) {
+  if (model != NULL && (model->revised & model->legacy.unrevised))
+    diag_warning(diag, (struct span){0},
+                 "the search was resumed under the rules of the version that began it, which "
+                 "have been corrected for this model (docs/reference/checkpoints.md): "
+                 "check it afresh to apply them");
+}
