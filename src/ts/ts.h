@@ -136,6 +136,7 @@ struct ts_mover {     /* one process's part of an action */
   bool may_meet;      /* an event that begins with it may have a rendezvous */
   bool is_exempt;     /* fairness does not apply to its process, or to this step */
   bool is_unfair;     /* its process, or the option that it opens, is marked `unfair` */
+  bool is_forced;     /* it is no choice: it is within a d_step, or tests a `where` */
   bool is_arrival;    /* under weak memory, a delayed store arrives; that is exempt */
   bool is_select; /* it counts in a `select` that is a loop or, as a TS_STATEMENT, ends it */
   uint16_t n_entered;   /* how many of the calls around it begin with it */
@@ -202,6 +203,8 @@ struct ts_fault {
   bool is_assertion;  /* even if the event never ends, and so has no successor */
   bool is_limit;      /* a limit of Cairn, not a mistake in the model */
   bool is_overflow;   /* a limit: a buffer of weak memory is full */
+  bool is_capacity;   /* a model error: there would be too many processes or channels */
+  bool is_abort;      /* a model error: embedded C has called abort() or uerror() */
   bool is_trace;      /* an assertion that is reported as a violated `trace` */
   bool is_exclusive;  /* a model error that is reported as a violated `xr` or `xs` */
   bool is_index;      /* a model error that an index out of range may cause */
@@ -332,7 +335,8 @@ struct ts_unchecked {
     TS_UNCHECKED_DETERMINISM, /* the determinism of a process that declares it */
     TS_UNCHECKED_START /* the initial state may be another; this concerns every property */
   } kind;
-  const char *text; /* names it, for messages */
+  const char *text;  /* names it, for messages */
+  const char *claim; /* the name by which --claim selects it, or NULL */
 };
 
 /* The constant description of a model. Each array `x` has n_xs elements. */

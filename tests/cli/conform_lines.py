@@ -337,7 +337,7 @@ def check_a_pattern_may_need_less_than_it_spells(t):
     for only in patterns:
         found = verdict(t, after_a_line(r'printf("INFO %d\n", 1)'), "INFO a\n", "--only", only, "--ignore", "^[A-Z]+")
         assert found == ("mismatch", 1), (only, found)
-    options = ["--only", r"IN{1\,2}FO|^INFO.a", "--ignore", "^[A-Z]+"]  # a count for glibc, but not for every C library
+    options = ["--only", r"IN{1\,2}FO|^INFO.a", "--ignore", "^[A-Z]+"]  # no count
     by_value, literal = (after_a_line(prints) for prints in (r'printf("INFO %d\n", 1)', r'printf("INFO 1\n")'))
     assert verdict(t, by_value, "INFO a\n", *options) == verdict(t, literal, "INFO a\n", *options)
 

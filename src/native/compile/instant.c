@@ -269,8 +269,10 @@ static void link_job(void *context) {
     if (!*job->done && job->unit.is_user_code)
       text_printf(&job->why->text, "it does not define %s", job->unit.symbol);
   }
-  if (job->messages[0] != '\0' && job->why->text.length == 0)
+  if (job->messages[0] != '\0' && job->why->text.length == 0) {
     text_puts(&job->why->text, job->messages);
+    job->why->is_defect = !job->unit.is_user_code;
+  }
 }
 
 static void end_job(void *context) {
@@ -346,6 +348,7 @@ bool instant_build(const struct unit *unit, struct budget *budget, struct instan
   budget_return(budget, BUDGET_CODE, needed);
   if (!done) {
     instant_free(out, budget);
+    why->is_defect |= !unit->is_user_code && why->text.length == 0;
     if (why->text.length == 0)
       text_puts(&why->text, unit->is_user_code
                                 ? "it cannot be compiled"
