@@ -272,7 +272,7 @@ JSON += DECIDED
 
 # Commands whose exit status is recorded.
 COMMANDS = [
-    "graph formulas.pml",
+    "graph formulas.pml --max-states 1000",
     *(f"check never.pml {method}{invariant}" for invariant in ["", " --invariant a<2"]
       for method in ["--forget cache", "--order random", "--reduce edge-lean", "--order bfs --store tree"]),
     "graph counters.dve --format aut",

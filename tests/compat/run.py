@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Checks that the files, commands and programs of earlier releases still work. See docs/reference/checkpoints.md."""
+"""Checks that the files of earlier releases open, and that programs which follow the manual still work.
+
+See docs/reference/checkpoints.md.
+"""
 
 import argparse
 import fnmatch
@@ -52,7 +55,6 @@ RESTARTED_LAST = {
 # Its count is that of checkpoint24/shared-threads, and of a new command.
 CLAIMS_WITH_THREADS = {
     ("24eb4b1c", "shared-threads"): [["verified", 1441], ["violated", 78], ["violated", 1432], ["verified", 1441]]}
-NOW_NULL = {"check workers.pml --ltl '<>[](a == 0)'": ".deadlocks"}
 
 
 def is_since(golden, version):
@@ -164,8 +166,6 @@ def is_blank(key, found):
 
 def check_json(w, golden, arguments, expected, _):
     (w.folder / "promela-include.trail").write_bytes(stored(golden / "promela-include.trail"))
-    if arguments in NOW_NULL:
-        expected = expected.replace(NOW_NULL[arguments] + ":number", NOW_NULL[arguments])
     found = keys(w.json(arguments))
     missing = set(expected.split()) - found
     same(sorted(key for key in missing if arguments not in DECIDED or not is_blank(key, found)), [])
