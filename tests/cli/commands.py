@@ -353,7 +353,7 @@ def check_parts_of_a_graph(t):
             last = {b for a, b in edges if a in last} | {a for a, b in edges if b in last and back}
             found |= last
         return found
-    says = t.run("graph", "m.dve").stderr
+    says = t.run("graph", "m.dve", status=3).stderr
     depth, count = map(int, re.search(r"--depth (\d+) shows the first (\d+)", says).groups())
     assert len(near(0, depth, False)) == count <= 100 < len(near(0, depth + 1, False)), says
     for words, shown in [(["--depth", str(depth)], near(0, depth, False)), (["--depth", "0"], {0}),

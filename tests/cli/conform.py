@@ -115,10 +115,10 @@ def check_obstacles(t):
     def first(model, log):
         blocked = conform(t, model, log)["blocked"][0]
         return blocked["print"]["line"], blocked["process"], blocked["reason"]
-    assert first(LOCK, "enter 1\nenter 0\n") == (4, "P[0]", "!busy is false: busy is 1")
+    assert first(LOCK, "enter 1\nenter 0\n") == (4, "P[0]", "busy is true")
     assert first(LOCK, "enter 1\nsecond\n") == (5, "P[1]", "n > 1 is false: n is 1")
     assert first(LOCK, "second\n") == (5, None, None)
-    assert first(one(r'printf("a\n"); x = 2; if :: x > 5 -> printf("b\n") :: else fi'), "a\nb\n")[2] == "x > 5, is 2"
+    assert first(one(r'printf("a\n"); x = 2; if :: x > 5 -> printf("b\n") :: else fi'), "a\nb\n")[2] == "x > 5 is false: x is 2"
 
 
 def check_the_trail(t):

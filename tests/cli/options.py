@@ -164,7 +164,7 @@ def check_mistakes(t):
             (["check", "--memory", "1K", "m.dve"], "too small"),
             (["check", "--store", "tree", "--allow-lossy", "m.dve"], "--store auto"),
             (["check", "--order", "bbfs:8", "--allow-lossy", "m.dve"], "--order bfs or dfs"), (["check", "--memory", "999T", "m.dve"], "this machine has"),
-            (["check", "--memory", "99999999999999999999", "m.dve"], "needs a size"),
+            (["check", "--memory", "99999999999999999999", "m.dve"], "more than any machine has"),
             (["check", "--memory", "-1", "m.dve"], "needs a size"), (["check", "--memory", "1GB", "m.dve"], "size"),
             (["check", "--max-states", "0", "m.dve"], "from 1"), (["check", "--max-states", "1k", "m.dve"], "number"),
             (["check", "--property", "safety,", "m.dve"], "deadlock|safety"),

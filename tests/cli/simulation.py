@@ -75,7 +75,7 @@ def check_page_has_the_run_and_its_ending(t):
     run = json.loads(t.run("sim", "m.pml", "--seed", "4", "--json", "-", status=1).stdout)["run"]
     assert page.startswith("<!DOCTYPE html>") and data["has_error"] and "step 3: assertion" in data["ending"], data
     shown = data["run"]["counterexample"]["steps"]
-    assert [s["changes"][-1].pop("mark", None) for s in shown] == [None, None, None, "ended", None], shown
+    assert [s["changes"][-1].get("mark") for s in shown] == [None, None, None, "ended", None], shown
     assert [s["changes"][-1] for s in shown] == [s["changes"][-1] for s in run["steps"]]
 
 

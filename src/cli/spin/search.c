@@ -36,6 +36,7 @@ enum {
   /* Without -m, a script may count on pan's own bound to end an endless model. These states
    * take a second or two. */
   DEFAULT_ALLOWANCE = 2000000,
+  LEAST_MEGABYTES = 4,  /* beside the program, which is larger than a -DMEMLIM that suits pan */
   SMALL_MEGABYTES = 64, /* a -DMEMLIM up to this replaces DEFAULT_ALLOWANCE */
   /* The steps of a deep search's trails, where a file counts as STEPS_PER_FILE more. */
   TRAIL_STEPS = 10000000,
@@ -114,7 +115,8 @@ static void add_limits(const struct round *r, struct spin_words *words) {
   else if (counts_errors(s))
     spin_add(s, words, "--max-errors=%llu", errors);
   if (megabytes > 0 && megabytes < machine_free_memory("") >> 20)
-    spin_add(s, words, "--memory=%lluM", megabytes);
+    spin_add(s, words, "--memory=%lluM",
+             MAX_OF(megabytes, (machine_own_memory() >> 20) + LEAST_MEGABYTES));
   if (r->deadline > 0)
     spin_add(s, words, "--time=%.0f", 1 + search_seconds_until(r->deadline));
   if (r->is_bounded)
