@@ -369,7 +369,7 @@ def check_parts_of_a_graph(t):
     aut = t.run("graph", "--format", "aut", "--depth", "2", "m.dve").stdout.splitlines()
     assert aut[0] == f"des (0, {len(aut) - 1}, {len(near(0, 2, False))})", aut
     t.error("graph", "--around", "120", "m.dve", says="the model has 120 states, which are numbered from 0")
-    assert "try a smaller --depth" in t.run("graph", "--around", "5", "--depth", "99", "m.dve").stderr
+    t.error("graph", "--around", "5", "--depth", "99", "m.dve", status=3, says="try a smaller --depth")
     t.error("graph", "--around", "5", "--depth", "99", "--max-states", "100", "m.dve", status=3, says="try a smaller --depth")
     t.error("graph", "--around", "5", "--format", "aut", "m.dve", says="--around needs --format dot")
 

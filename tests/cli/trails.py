@@ -358,7 +358,7 @@ def check_the_page_is_stepped_through(t):
         assert set(seen[name]["changed"]) == {c["name"] for c in run["steps"][at - 1]["changes"] if c["to"] is not None}, name
         assert seen[name]["lines"] == sorted({str(m["line"]) for m in run["steps"][at - 1]["moves"]}), name
     shown = {name: value for name, value in run["final"].items() if value not in ("0", "[]")}
-    assert shown.pop("processes") and "processes" not in seen["end"]["state"]
+    assert "processes" not in shown and "processes" not in seen["end"]["state"]
     assert shown.items() <= seen["end"]["state"].items(), (shown, seen["end"]["state"])
     assert "middle[1]" in seen["end"]["stuck"] and "c is empty" in seen["end"]["stuck"] and not seen["two"]["stuck"]
     printed = next(s["step"] for s in run["steps"] if any(x["kind"] == "print" for m in s["moves"] for x in m["messages"]))
