@@ -13,6 +13,8 @@ do not show all uses; with a build folder, the same rules are applied to its sym
 
 No two headers define the same tag.
 
+The driver reads its settings from driver/config. Only COMMAND_LINES see the values of the options.
+
 Only base/system may use what Linux and macOS do not share: other headers than HEADERS, and the
 names and paths of PARTICULAR.
 
@@ -53,7 +55,7 @@ MAY_INCLUDE = {
 # Subfolders, lowest first: each may use those before it. "." stands for the modules of the folder itself; without
 # it the folder may hold only headers, which are shared by all its subfolders.
 ORDER = {
-    "driver": ["load", "cluster", "methods", "plan", "checkpoint", "output", "observe", "attempt", "job", "nets",
+    "driver": ["config", "load", "cluster", "methods", "plan", "checkpoint", "output", "observe", "attempt", "job", "nets",
                "symbolic", "vacuity", "schedule", "."],
     "ir": ["model", "layout", "weak", "deps", "opt", "symmetry", "step", "explain", "values", "backward"],
     "net": [".", "decide"],
@@ -74,8 +76,13 @@ PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/pl
                              "driver/attempt/judge.c",
                              "driver/nets/soundness.c", "search/shorten/around.c", "search/shorten/shorten.c"},
            "driver/job/state.h": {"driver/job", "driver/state.h", "driver/exploration.c", "driver/summary.c"},
-           "driver/state.h": {"driver/driver.c", "driver/passes.c", "driver/readings.c", "driver/runner.c",
-                              "driver/job_file.c", "driver/follow.c"}}
+           "driver/state.h": {f"driver/{name}.c" for name in (
+               "driver", "state", "loading", "planning", "searching", "judging", "reporting", "passes", "readings",
+               "job_file", "follow")}}
+# They resolve the options, compare them with a checkpoint's or a language's, change them for a pass, or guard outputs.
+COMMAND_LINES = ("driver/config/", "driver/checkpoint/resume.c", "driver/load/applicable.c", "driver/load/buffers.c",
+                 "driver/output/outputs.c", "driver/output/target.c")
+OPTION_VALUE = re.compile(r"\bstruct option_value\b|\[OPTION_|\boptions_(?:next|has_value|any_given)\(")
 SYSTEM = "base/system"
 # Only this file starts child processes, through SYSTEM.
 STARTER = "base/process.c"
@@ -156,6 +163,12 @@ def system_violations(file: Path, text: str) -> list[str]:
                     for name in STARTS.findall(NO_CODE.sub("", text)) if str(file) != STARTER]
 
 
+def option_violations(file: Path, text: str) -> list[str]:
+    if not file.is_relative_to("driver") or str(file).startswith(COMMAND_LINES) or not OPTION_VALUE.search(text):
+        return []
+    return [f"src/{file} reads an option: give it a setting in driver/config/config.h"]
+
+
 def tag_violations(source: Path) -> list[str]:
     headers: dict[str, list[str]] = {}
     for file in sorted(source.rglob("*.h")):
@@ -172,6 +185,7 @@ def violations(source):
     found += tag_violations(source)
     for file in sorted(source.rglob("*.[ch]")):
         found += system_violations(file.relative_to(source), file.read_text(errors="replace"))
+        found += option_violations(file.relative_to(source), file.read_text(errors="replace"))
     graph = {}
     for file, target in includes(source):
         own, other = file.parts[0], target.parts[0]
@@ -222,6 +236,8 @@ def selftest():
     assert "is below" in tree({"search/tree/a.h": "", "search/forget/b.c": '#include "search/tree/a.h"\n'})[0]
     assert tree({"search/a.c": ""}) == [] and "subfolder" in tree({"search/misc/a.c": ""})[0]
     assert "two meanings" in tree({"ts/a.h": "struct x {", "base/b.h": "enum x {"})[0]
+    assert "reads an option" in tree({"driver/job/a.c": "o->value[OPTION_QUIET].given"})[0]
+    assert tree({"driver/config/a.c": "o->value[OPTION_QUIET].given"}) == []
     assert "calls fork()" in tree({"cli/a.c": "int a = fork();"})[0]
     assert tree({STARTER: "fork();", "cli/a.c": 'process_fork("fork()"); /* fork() */'}) == []
     for text in "#include <sys/prctl.h>", "#ifdef __APPLE__", 'open("/proc/self/exe");', "pipe2(a, 0);", "qsort(a);":

@@ -93,7 +93,7 @@ static int prepare(struct bench *b) {
   b->suite = suite_parse(b->arena, diag, source, folder_of(b->arena, has_models ? "-" : path));
   struct bench_plan *plan = plan_make(b->arena, diag, b->suite, only, n_only);
   b->plan = plan;
-  diag_print(diag, stderr, loaded_color(b->o, stderr));
+  diag_print(diag, stderr, config_color(b->o, stderr));
   if (diag_errors(diag) > 0)
     return EXIT_INVALID;
   if (plan->rows.n == 0)

@@ -372,7 +372,7 @@ static bool write_file(struct explore *e) {
 
 static bool open_parts(struct explore *e) {
   struct budget *budget = e->loaded.budget;
-  if (!single_claim_open(&e->loaded, e->o, &e->product))
+  if (!single_claim_open(&e->loaded, &e->product))
     return false;
   e->graph.ts = e->product != NULL ? e->product : e->loaded.ts;
   const struct ts_shape *shape = e->graph.ts->shape;
@@ -423,7 +423,7 @@ int command_graph(const struct options *o) {
   /* Leave room for as many processes as Promela allows, so that the state vector never has to
    * grow. */
   e.loaded.process_slots = IR_MAX_LIVE;
-  ok = ok && loaded_parse(&e.loaded, NULL, 0) && loaded_compile(&e.loaded, o, false);
+  ok = ok && loaded_parse(&e.loaded, NULL, 0) && loaded_compile(&e.loaded, false);
   if (ok) {
     ok = open_parts(&e) && find_states(&e) && choose_states(&e) && mark_run(&e) &&
          write_file(&e);

@@ -13,6 +13,7 @@
 #include "report/result/progress.h"
 
 struct cluster;
+struct driver_pass;
 
 struct driver_request {
   const struct options *options; /* must outlive the driver; a `problem` rejects the request */
@@ -25,7 +26,8 @@ struct driver_request {
   /* For --mpi. In ranks other than 0, driver_run() serves until rank 0 sends CLUSTER_DISMISS
    * (cluster.h), and has no result. */
   const struct cluster *cluster;
-  const char *no_ranks; /* why `cluster` is NULL despite --mpi */
+  const char *no_ranks;           /* why `cluster` is NULL despite --mpi */
+  const struct driver_pass *pass; /* clients leave it NULL */
 };
 
 struct driver_result {

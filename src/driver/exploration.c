@@ -84,7 +84,7 @@ static void set_methods(struct asking *k, const struct ts *ts, struct search_opt
   search->deadlock_is_error = false;
   search->first_property = ts->shape->n_properties;
   search->ignores_assertions = search->keep_going = search->parents = search->as_found = true;
-  search->limit.states = k->x->original->o->value[OPTION_MAX_STATES].number;
+  search->limit.states = k->x->original->config.limits.states;
   if (q->max_states > 0 && (search->limit.states == 0 || q->max_states < search->limit.states))
     search->limit.states = q->max_states;
   if (k->x->deadline > 0)
@@ -252,19 +252,22 @@ static bool open_job(struct exploration *x) {
   loaded_close_copy(l); /* of an earlier failure */
   if (!loaded_copy(l, x->original, false))
     return false;
-  x->options = *l->o;
-  x->options.value[OPTION_QUIET].given = true; /* the job's notes are for `cairn check` */
+  l->config.output.is_quiet = true; /* the job's notes are for `cairn check` */
   x->task = (struct plan_task){.claim = TS_NONE};
-  x->plan = (struct plan){
-      .o = &x->options, .loaded = l, .threads.n = 1, .task = &x->task, .n_tasks = 1};
-  const char *why = methods_read(&x->plan.methods, &x->options, l, &x->plan.search);
+  x->plan = (struct plan){.o = l->o,
+                          .config = &l->config,
+                          .loaded = l,
+                          .threads.n = 1,
+                          .task = &x->task,
+                          .n_tasks = 1};
+  const char *why = methods_read(&x->plan.methods, &l->config, l, &x->plan.search);
   if (why != NULL)
     return loaded_fail(l, EXIT_INVALID, "%s", why);
   l->monitor = x->monitor;
   l->reductions = x->reductions & ~(unsigned)REDUCE_POR;
   l->wants_control = (x->reductions & REDUCE_POR) != 0;
   l->process_slots = x->layout_size;
-  if (!loaded_compile(l, l->o, false))
+  if (!loaded_compile(l, false))
     return false;
   if (l->ts->shape->control != NULL)
     x->plan.search.reduce.kind = reductions_automatic();

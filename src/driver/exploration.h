@@ -27,7 +27,6 @@ struct exploration {
   uint32_t restarts; /* searches that were repeated, with other reductions */
   /* Private. */
   struct job *job; /* NULL before the first search */
-  struct options options;
   struct loaded loaded;
   struct plan plan;
   struct plan_task task;

@@ -11,6 +11,8 @@
 #include "base/clock.h"
 #include "base/exit_status.h"
 
+static const double FOLLOW_DELAY = 0.2; /* seconds after the deadline of rank 0 */
+
 /* The messages of this rank are not shown, so the failure has the first error in the model. */
 static void fail_as_blank(const struct job *job, struct cluster_failure *failure) {
   const struct diag_item first = diag_first_error(job->plan->loaded->diag);
@@ -116,7 +118,9 @@ static void make_run(struct job_tasks *tasks, const struct cluster_wave *command
   budget_free(wave.budget, BUDGET_OTHER, run, wave.n * sizeof *run);
 }
 
-struct buffers_pass follow_run(struct job *job, const struct cluster_identity *own) {
+/* Returns the pass that rank 0 asks for next. `own` is NULL if the job could not be opened; its
+ * blank outcome then holds the reason. */
+static struct buffers_pass serve(struct job *job, const struct cluster_identity *own) {
   struct cluster_command command = {0};
   struct cluster_failure failure = {0};
   struct division division = {0};
@@ -134,4 +138,23 @@ struct buffers_pass follow_run(struct job *job, const struct cluster_identity *o
     }
   } while (command.verb != CLUSTER_DISMISS && command.verb != CLUSTER_PASS);
   return command.pass;
+}
+
+static bool open_job(struct driver *d) {
+  if (setjmp(d->out_of_memory) != 0) {
+    driver_abandon(d);
+    return false;
+  }
+  if (!driver_load(d) || !driver_plan(d))
+    return false;
+  job_open(&d->job);
+  return true;
+}
+
+void follow_run(struct driver *d) {
+  d->job.stop.deadline += d->job.stop.deadline > 0 ? FOLLOW_DELAY : 0;
+  const bool is_open = open_job(d);
+  if (d->loaded.arena != NULL)
+    arena_guard_fallback(d->loaded.arena, NULL);
+  d->next_pass = serve(&d->job, is_open ? &d->identity : NULL);
 }

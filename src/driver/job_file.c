@@ -161,7 +161,7 @@ static void write_effort(void *writing) {
     preserve_snapshots(w->sets);
   struct saved saved = saved_of(job, w->sets);
   saved.costs.totals.seconds += clock_now() - job->stop.began;
-  saved.sets.came_first = options_are_symbolic(job->plan->o);
+  saved.sets.came_first = job->plan->config->plan.is_symbolic;
   if (leader != NULL) {
     saved.settings.is_unmerged &= !(leader->variant->key.reductions & REDUCE_MERGE);
     saved.settings.distrusted &= ~attempt_assumptions(leader);

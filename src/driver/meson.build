@@ -1,5 +1,7 @@
 driver_lib = static_library('driver', files(
-  'driver.c', 'exploration.c', 'follow.c', 'job_file.c', 'passes.c', 'readings.c', 'runner.c', 'single_claim.c', 'summary.c',
+  'driver.c', 'exploration.c', 'follow.c', 'job_file.c', 'judging.c', 'loading.c', 'passes.c', 'planning.c', 'readings.c',
+  'reporting.c', 'searching.c', 'single_claim.c', 'state.c', 'summary.c',
+  'config/config.c', 'config/front_end.c',
   'attempt/attempt.c', 'attempt/continuation.c', 'attempt/judge.c', 'attempt/lift.c', 'attempt/numbered.c', 'attempt/replay.c',
   'attempt/swarm.c', 'attempt/system.c', 'attempt/trial.c', 'attempt/unmerged.c', 'attempt/widen.c',
   'checkpoint/checkpoint.c', 'checkpoint/checkpoint_set.c', 'checkpoint/c_memory.c',

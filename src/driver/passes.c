@@ -1,5 +1,8 @@
-/* passes.c - runs the drivers of one check. Under weak memory, each reading has passes until
- * one decides (buffers.h), and readings.c combines the readings. */
+/* passes.c - the checks that take several runs of the driver.
+ *
+ * Under weak memory, each reading has passes until one decides (buffers.h), and readings.c
+ * combines the readings. A resumed search may need a fresh one to confirm it.
+ */
 #include "driver/state.h"
 
 #include "base/bits.h"
@@ -7,35 +10,6 @@
 
 /* The check without weak memory may take this long, or as long as the one with it did. */
 static const double PLAIN_SECONDS = 10;
-
-/* Opens the driver of a pass (buffers.h), after an earlier one or NULL. */
-static struct driver *open_pass(struct driver_request request, struct buffers_pass pass,
-                                const struct driver *earlier) {
-  struct buffers_options *options = buffers_options_open(
-      request.options, pass, earlier == NULL ? NULL : earlier->loaded.arena);
-  if (options == NULL)
-    return NULL;
-  const bool has_next =
-      pass.bound != 0 && buffers_next(request.options, pass, false).bound != 0;
-  const unsigned chosen = buffers_chosen(request.options, pass);
-  request.options = buffers_options_get(options);
-  request.writes_trail &= pass.omits_trails == 0;
-  struct driver *d =
-      driver_open(&request, earlier == NULL ? clock_now() : earlier->job.stop.began);
-  if (d == NULL) {
-    buffers_options_close(options);
-    return NULL;
-  }
-  d->pass_options = options;
-  d->checkpoint.stage.chosen = chosen;
-  d->is_tolerant = earlier != NULL && earlier->loaded.how.is_tolerant;
-  d->job.stop.ends_at_overflow =
-      has_next ||
-      (earlier != NULL && earlier->plan.o->value[OPTION_READING].number == pass.reading);
-  if (earlier != NULL)
-    capture_open(&d->discarded);
-  return d;
-}
 
 /* How much a pass has to say, least first. Of equals, the later one is reported. */
 enum pass_rank { PASS_WITHOUT_RESULT, PASS_CUT_SHORT, PASS_WITHIN_BOUND, PASS_DECISIVE };
@@ -62,7 +36,8 @@ static struct buffers_pass choose_next_pass(const struct options *o, const struc
 
 struct passes {
   struct driver_request request; /* without the options that the passes choose */
-  struct driver *resumed;        /* stays open, since its arena has the options; or NULL */
+  driver_runner *run;
+  struct driver *resumed; /* stays open, since its arena has the options; or NULL */
 };
 
 static void discard(const struct passes *p, struct driver *d) {
@@ -70,13 +45,35 @@ static void discard(const struct passes *p, struct driver *d) {
     driver_close(d);
 }
 
+/* Runs the request with the options of a pass. NULL if memory ran out. */
+static struct driver *run_with(const struct passes *p, struct driver_request request,
+                               struct buffers_pass options, struct driver_pass pass) {
+  pass.options = buffers_options_open(request.options, options,
+                                      pass.earlier == NULL ? NULL : pass.earlier->loaded.arena);
+  if (pass.options == NULL)
+    return NULL;
+  if (pass.earlier != NULL && request.cluster != NULL && !driver_is_follower(pass.earlier))
+    cluster_broadcast(request.cluster->ranks,
+                      &(struct cluster_command){.verb = CLUSTER_PASS, .pass = options});
+  pass.chosen = buffers_chosen(request.options, options);
+  request.options = buffers_options_get(pass.options);
+  request.writes_trail &= options.omits_trails == 0;
+  request.pass = &pass;
+  struct driver *d = p->run(&request);
+  if (d == NULL)
+    buffers_options_close(pass.options);
+  return d;
+}
+
+/* A pass ends at a full buffer, unless it is the only one of its reading. */
 static struct driver *run_pass(const struct passes *p, struct buffers_pass pass,
                                const struct driver *earlier) {
-  struct driver *d = open_pass(p->request, pass, earlier);
-  if (d != NULL && earlier != NULL && d->plan.ranks != NULL && !driver_is_follower(d))
-    cluster_broadcast(d->plan.ranks,
-                      &(struct cluster_command){.verb = CLUSTER_PASS, .pass = pass});
-  return driver_drive(d);
+  const bool has_next = buffers_next(p->request.options, pass, false).bound != 0;
+  const bool has_earlier =
+      earlier != NULL && earlier->plan.config->model.reading == pass.reading;
+  return run_with(
+      p, p->request, pass,
+      (struct driver_pass){.earlier = earlier, .ends_at_overflow = has_next || has_earlier});
 }
 
 static struct buffers_pass pass_after(const struct passes *p, const struct driver *d,
@@ -127,30 +124,24 @@ static struct driver *test_guesses(const struct passes *p, struct driver *d,
 
 /* Checks the model of an earlier driver from its start, without weak memory and without output,
  * in this process alone. `deadline` may be 0. NULL if memory ran out. */
-static struct driver *check_aside(const struct options *o, const struct driver *earlier,
-                                  double deadline) {
+static struct driver *check_aside(const struct passes *p, const struct options *o,
+                                  const struct driver *earlier, double deadline) {
   const struct driver_request request = {.options = o,
                                          .mode.skips_cycles = earlier->plan.mode.skips_cycles,
                                          .mode.skips_shortening = true,
                                          .mode.max_cores = earlier->plan.mode.max_cores,
                                          .mode.is_short_of_cores =
                                              earlier->plan.mode.is_short_of_cores};
-  struct driver *d = open_pass(request, (struct buffers_pass){0}, earlier);
-  if (d == NULL || d->discarded.out == NULL) {
-    driver_close(d);
-    return NULL;
-  }
-  if (d->job.stop.deadline == 0 || (deadline > 0 && deadline < d->job.stop.deadline))
-    d->job.stop.deadline = deadline;
-  buffers_options_get(d->pass_options)->messages = d->discarded.out;
-  d->repeated = &earlier->loaded.how;
-  return driver_drive(d);
+  const struct driver_pass pass = {
+      .earlier = earlier, .repeats_earlier = true, .deadline = deadline};
+  return run_with(p, request, (struct buffers_pass){0}, pass);
 }
 
 /* Finds out whether the model fails without weak memory too. */
-static void check_plainly(const struct driver_request *request, struct driver *weak) {
+static void check_plainly(const struct passes *p, struct driver *weak) {
   const double now = clock_now(), spent = now - weak->job.stop.began;
-  struct driver *d = check_aside(request->options, weak, now + MAX_OF(spent, PLAIN_SECONDS));
+  struct driver *d =
+      check_aside(p, p->request.options, weak, now + MAX_OF(spent, PLAIN_SECONDS));
   if (d == NULL)
     return;
   weak->plain_sentence = outcome_text(d->outcome, outcome_print_sentence);
@@ -163,7 +154,7 @@ static void check_plainly(const struct driver_request *request, struct driver *w
 static struct driver *finish_check(const struct passes *p, struct driver *first) {
   const struct buffers_pass pass = buffers_pass_of(first->plan.o);
   struct driver *d = finish_reading(p, first, pass);
-  if (p->request.options->value[OPTION_READING].number == TS_READ_USUAL)
+  if (buffers_pass_of(p->request.options).reading == TS_READ_USUAL)
     d = test_guesses(p, d, (enum ts_reading)pass.reading);
   if (p->resumed != NULL && d != p->resumed)
     d->resumed = p->resumed;
@@ -174,7 +165,7 @@ static struct driver *finish_check(const struct passes *p, struct driver *first)
     d->outcome->totals.seconds = clock_now() - d->job.stop.began;
   if (d->outcome->verdict == OUTCOME_VIOLATED && !p->request.mode.skips_plain_check &&
       p->resumed == NULL)
-    check_plainly(&p->request, d);
+    check_plainly(p, d);
   return d;
 }
 
@@ -189,11 +180,11 @@ static void withdraw_unconfirmed(struct driver *d, const struct driver *unused) 
 }
 
 /* Withdraws the proofs of a resumed search if they need a fresh check, and that disagrees. */
-static void confirm_old_rules(struct driver *d) {
+static void confirm_old_rules(const struct passes *p, struct driver *d) {
   if (d->summary.shown == NULL || d->job.tasks.n_done == 0 ||
       !old_checkpoint_has_old_rules(d->loaded.model, d->loaded.ts->shape))
     return;
-  struct driver *fresh = check_aside(d->plan.o, d, 0);
+  struct driver *fresh = check_aside(p, d->plan.o, d, 0);
   if (fresh == NULL || fresh->outcome->verdict != OUTCOME_VERIFIED)
     driver_revise(d, withdraw_unconfirmed, NULL);
   driver_close(fresh);
@@ -201,11 +192,13 @@ static void confirm_old_rules(struct driver *d) {
 
 /* A checkpoint holds the options of its pass, so only the load tells whether others follow. */
 static struct driver *resume(struct passes *p) {
-  p->resumed = driver_drive(driver_open(&p->request, clock_now()));
+  struct driver_request request = p->request;
+  request.pass = &(struct driver_pass){0};
+  p->resumed = p->run(&request);
   if (p->resumed == NULL)
     return NULL;
-  confirm_old_rules(p->resumed);
-  if (!options_have_weak_memory(p->resumed->plan.o))
+  confirm_old_rules(p, p->resumed);
+  if (p->resumed->plan.config->model.memory_model == TS_SC)
     return p->resumed;
   struct buffers_options *typed = buffers_options_restore(
       p->resumed->plan.o, (unsigned)p->resumed->checkpoint.stage.chosen);
@@ -219,15 +212,16 @@ static struct driver *resume(struct passes *p) {
   return d;
 }
 
-struct driver *driver_run(const struct driver_request *request) {
-  const struct options *o = request->options;
-  struct passes p = {.request = *request};
-  if (request->client.log == NULL)
-    p.request.client.log = reporter_log_for(o, &request->client);
-  if (o->value[OPTION_RESUME].given)
+bool passes_are_needed(const struct driver_request *request) {
+  const struct config config = config_resolve(request->options);
+  return request->pass == NULL && request->options->problem[0] == '\0' &&
+         (config.output.resume != NULL || config.model.memory_model != TS_SC);
+}
+
+struct driver *passes_run(const struct driver_request *request, driver_runner *run) {
+  struct passes p = {.request = *request, .run = run};
+  if (config_resolve(request->options).output.resume != NULL)
     return resume(&p);
-  if (!options_have_weak_memory(o) || o->problem[0] != '\0')
-    return driver_drive(driver_open(&p.request, clock_now()));
-  struct driver *first = run_pass(&p, buffers_first(o), NULL);
+  struct driver *first = run_pass(&p, buffers_first(request->options), NULL);
   return first == NULL ? NULL : finish_check(&p, first);
 }

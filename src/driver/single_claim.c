@@ -10,30 +10,21 @@
 #include "store/store.h"
 #include "ts/product/product.h"
 
-#include <string.h>
-
-static bool requests_claim(const struct options *o) {
-  uint32_t cursor = 0;
-  for (const char *text; (text = options_next(o, OPTION_CLAIM, &cursor)) != NULL;)
-    if (strcmp(text, "none") != 0)
-      return true;
-  return o->value[OPTION_LTL].given;
-}
-
 /* A claim `is_requested` if an option such as --ltl created it. */
-bool single_claim_open(struct loaded *l, const struct options *o, struct ts **product) {
+bool single_claim_open(struct loaded *l, struct ts **product) {
+  const struct config_properties *asked = &l->config.properties;
   const struct ts_shape *shape = l->ts->shape;
   const struct claim *claim = NULL;
   const char *why = NULL;
   *product = NULL;
-  why = claim_names_unknown(l->arena, shape, o);
+  why = claim_names_unknown(l->arena, shape, asked->claims);
   if (why != NULL)
     return loaded_fail(l, EXIT_INVALID, "%s", why);
   for (uint32_t i = 0; i < shape->n_claims; i++) {
-    if (!shape->claim[i].is_requested && !claim_names_given(o, &shape->claim[i]))
+    if (!shape->claim[i].is_requested && !claim_names_given(asked->claims, &shape->claim[i]))
       continue;
     if (shape->claim[i].continues_file) {
-      fprintf(o->messages, "warning: %s is ignored: this command runs only one claim\n",
+      fprintf(l->o->messages, "warning: %s is ignored: this command runs only one claim\n",
               shape->claim[i].description);
       continue;
     }
@@ -44,7 +35,8 @@ bool single_claim_open(struct loaded *l, const struct options *o, struct ts **pr
     claim = &shape->claim[i];
   }
   if (claim == NULL)
-    return !requests_claim(o) || loaded_fail(l, EXIT_INVALID, "the model has no such claim");
+    return !(asked->selects_claim || asked->formulas.is_given) ||
+           loaded_fail(l, EXIT_INVALID, "the model has no such claim");
   *product = ts_product_open(l->ts, claim, l->budget, &why);
   return *product != NULL ||
          loaded_fail(l, EXIT_INCONCLUSIVE, "%s", system_why_no_product(l, claim, why));

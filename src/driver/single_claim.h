@@ -9,7 +9,7 @@
 /* Opens the product of the model with the one claim or formula that the options name. *product
  * is NULL if they name none; otherwise close it with ts_product_close(). False after an error
  * message. */
-bool single_claim_open(struct loaded *, const struct options *, struct ts **product);
+bool single_claim_open(struct loaded *, struct ts **product);
 
 /* Searches for a run that the product's claim accepts: a path to an error, or a lasso. Free the
  * result with search_result_free(). */

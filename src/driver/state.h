@@ -13,7 +13,17 @@
 
 #include "report/trail/why.h"
 
-#include "base/capture.h"
+#include "base/guard.h"
+
+/* What sets a run apart that passes.c has started. All zero for a client's own. */
+struct driver_pass {
+  struct buffers_options *options; /* those of the request, which the driver closes; or NULL */
+  unsigned chosen;                 /* enum buffers_chosen */
+  const struct driver *earlier;    /* NULL in the first pass; valid only during driver_run() */
+  bool repeats_earlier;            /* it checks the same again, without weak memory */
+  bool ends_at_overflow;           /* as in struct job_stop */
+  double deadline;                 /* if not 0, it applies beside that of --time */
+};
 
 struct driver {
   struct loaded loaded;
@@ -34,15 +44,12 @@ struct driver {
   struct driver_result result;
   jmp_buf out_of_memory; /* the outermost handler for an arena that runs out of memory */
   struct progress_client client; /* the request's, while note_missing_plan() stands in */
-  enum option displaces_plan;    /* an option that has turned the plan off, until it is noted */
-  bool has_run;
-  bool is_tolerant; /* an earlier pass was; see struct language_options */
-  const struct language_options *repeated; /* those of a check that this one repeats, or NULL */
+  const char *displaces_plan;    /* an option that has turned the plan off, until it is noted */
+  bool is_accepted;              /* the options are valid, so reports are written */
+  bool has_refused_output;       /* a message has said that some file cannot be written */
   const char *no_ranks;
   struct cluster_identity identity;
-  /* Under weak memory: */
-  struct buffers_options *pass_options; /* NULL without weak memory */
-  struct capture discarded; /* the messages of a later pass, which repeat the first pass's */
+  struct driver_pass pass;
   struct buffers_pass next_pass; /* the pass that rank 0 has asked for */
   struct driver *resumed;        /* an earlier pass, whose arena holds the options; or NULL */
   char *plain_sentence;          /* the result without weak memory; from malloc() */
@@ -52,22 +59,47 @@ static inline bool driver_is_follower(const struct driver *d) {
   return d->plan.ranks != NULL && d->plan.ranks->me > 0;
 }
 
-/* driver.c */
+/* The five stages. Those that return false end the run, and the outcome has their reason. */
 
-/* `began` is the start of the whole check. NULL if memory ran out. */
-struct driver *driver_open(const struct driver_request *, double began);
-/* Loads, searches and judges. Returns its argument, which may be NULL. */
-struct driver *driver_drive(struct driver *);
+bool driver_load(struct driver *);   /* loading.c */
+bool driver_plan(struct driver *);   /* planning.c */
+bool driver_search(struct driver *); /* searching.c */
+void driver_judge(struct driver *);  /* judging.c */
+void driver_report(struct driver *); /* reporting.c */
+
+/* state.c */
+
+/* NULL if memory ran out. */
+struct driver *driver_open(const struct driver_request *);
+/* Gives the loader's options to the plan and to a new outcome, whose verdict is "rejected". */
+void driver_take_options(struct driver *);
+/* Lets the time limit or an interrupt stop a long call of the model's own code, even outside a
+ * search. Returns what is to be restored with guard_stop_by(). */
+struct guard_stop driver_guard_time(struct driver *);
+/* Runs the step. In a later pass its messages are discarded, since they repeat the first's. */
+bool driver_run_muted(struct driver *, bool (*step)(struct driver *));
+/* Makes the loader's failure the outcome. Returns false. */
+bool driver_fail_as_loader(struct driver *);
+/* After a jump to `out_of_memory`: drops the results. */
+void driver_abandon(struct driver *);
+/* Must follow each use of `out_of_memory`, before its function returns. */
+void driver_end(struct driver *);
+
+/* judging.c */
+
 void driver_print_messages(struct driver *);
 /* Lets `change` withdraw results of a driver that has searched, and sums them up again. */
 void driver_revise(struct driver *, void (*change)(struct driver *, const struct driver *),
                    const struct driver *other);
 
-/* runner.c */
+/* passes.c */
 
-/* Searches until all tasks are done, or the time limit or an interrupt ends the job. False if
- * the request was refused. */
-bool runner_run(struct scheduler *);
+typedef struct driver *driver_runner(const struct driver_request *);
+
+/* True for a client's request that may take several runs. */
+bool passes_are_needed(const struct driver_request *);
+/* Makes them with `run`, and returns the driver to report. */
+struct driver *passes_run(const struct driver_request *, driver_runner *run);
 
 /* job_file.c */
 
@@ -81,12 +113,9 @@ bool job_file_omits_last(const struct job *);
 
 /* follow.c */
 
-#define FOLLOW_DELAY 0.2 /* seconds between the deadline of rank 0 and that of the others */
-
-/* Executes the commands of rank 0 until CLUSTER_DISMISS, or until CLUSTER_PASS, whose pass it
- * returns. `own` is NULL if the job could not be opened; its blank outcome then holds the
- * reason. */
-struct buffers_pass follow_run(struct job *, const struct cluster_identity *own);
+/* Loads and plans, and then executes the commands of rank 0 until CLUSTER_DISMISS or
+ * CLUSTER_PASS. */
+void follow_run(struct driver *);
 
 /* readings.c */
 

@@ -2,9 +2,9 @@
 #include "driver/summary.h"
 
 #include "driver/attempt/judge.h"
+#include "driver/config/scale.h"
 #include "driver/job/state.h"
 #include "driver/observe/queries.h"
-#include "driver/plan/scale.h"
 
 #include "report/result/symmetry.h"
 #include "report/trail/cycle.h"
@@ -31,7 +31,7 @@ static enum search_limit why_abandoned(const struct job *job, const struct job_t
   if (tasks_count_open(&job->tasks) == 0 && job->plan->queries.n > 0)
     return SEARCH_ANSWERED;
   const bool has_ended = task->is_done && task->attempt->result.error.kind != SEARCH_NO_ERROR &&
-                         !options_keep_going(job->plan->o);
+                         !job->plan->config->limits.keeps_going;
   return has_ended ? SEARCH_NO_LIMIT : limit_of(&job->stop, task);
 }
 
@@ -208,7 +208,7 @@ static const struct attempt *choose_largest(const struct job_tasks *tasks) {
 }
 
 static struct outcome_profile choose_profile(const struct job_tasks *tasks) {
-  struct outcome_profile p = {.is_requested = tasks->plan->o->value[OPTION_PROFILE].given};
+  struct outcome_profile p = {.is_requested = tasks->plan->config->output.has_profile};
   const struct attempt *best = choose_largest(tasks);
   p.is_cut = best != NULL && is_cut(best);
   if (best == NULL || !(p.is_cut || p.is_requested))
@@ -246,7 +246,7 @@ static void report_engine(struct plan_report *report, const struct plan *plan,
                           const struct job_sets *sets, const struct attempt *a) {
   enum { FAR_FACTOR = 4 };
   report->is_symbolic = a->result.stats.sets.is_used;
-  if (options_are_symbolic(plan->o) || sets->stats.stored <= 1 ||
+  if (plan->config->plan.is_symbolic || sets->stats.stored <= 1 ||
       sets->state == SETS_ANSWERED || a->outcome.verdict != OUTCOME_INCONCLUSIVE)
     return;
   report->covered = arena_printf(plan->loaded->arena, "%s", outcome_states(&sets->stats).at);
@@ -265,7 +265,7 @@ static void report_plan(struct summary *s, const struct job *job, const struct j
   const struct ts_exclusion *sequences = &ts_exclusions[FEATURE_LONG_SEQUENCES];
   const struct plan_obstacle too_large = {sequences->excluded, sequences->cause, NULL, {0}};
   const struct plan *plan = job->plan;
-  const uint64_t small = scale_first_states(plan->o);
+  const uint64_t small = plan->config->plan.first_states;
   struct plan_obstacle *list =
       ARENA_ARRAY(plan->loaded->arena, plan->n_tasks + 2, struct plan_obstacle);
   struct plan_report *report = &s->plan;

@@ -14,7 +14,7 @@ struct summary {
   struct plan_report plan;
 };
 
-/* Call it after runner_run(). */
+/* Call it after driver_search(). */
 void summary_make(struct summary *, struct job *, const struct job_sets *);
 
 #endif

@@ -156,10 +156,6 @@ struct options *options_copy(const struct options *, struct arena *);
 /* The next value of a repeatable option, or NULL. *cursor starts at 0. */
 const char *options_next(const struct options *, enum option, uint32_t *cursor);
 
-static inline bool options_are_symbolic(const struct options *o) {
-  return o->value[OPTION_ENGINE].number == OPTIONS_SYMBOLIC;
-}
-
 /* Whether an option that names a file was given with "-" for it. */
 bool options_to_stdout(const struct options *, enum option);
 
@@ -220,11 +216,6 @@ const struct command_entry *options_command(enum command);
 bool options_fail(struct options *, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* True if --check names this test. */
-static inline bool options_checks(const struct options *o, enum options_check check) {
-  return o->value[OPTION_CHECK].given && o->value[OPTION_CHECK].number == check;
-}
-
 /* True if any of the n options is given. */
 static inline bool options_any_given(const struct options *o, const enum option *list,
                                      size_t n) {
@@ -245,10 +236,6 @@ static inline bool options_have_weak_memory(const struct options *o) {
 
 /* True if a proof with --full-buffer merge would be valid. */
 bool options_may_merge_values(const struct options *);
-
-static inline bool options_warn_truncation(const struct options *o) {
-  return (o->value[OPTION_WARN].number & OPTIONS_TRUNCATION) != 0;
-}
 
 struct arena;
 struct source;

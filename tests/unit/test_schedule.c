@@ -48,11 +48,11 @@ static const struct activity fake = {shares, .run = run},
 const struct activity_row activities[] = {
     {6, &fake, HALF, ACTIVITY_ROUND, .weight = 0.5},
     {5, &fake, HEAD, ACTIVITY_ROUND, .head = {.pace = 4, .cost = 400, .work = 8}},
-    {4, &fake, SAVER, ACTIVITY_OPENING | ACTIVITY_ROUND, .weight = 1},
+    {4, &fake, SAVER, ACTIVITY_BEFORE | ACTIVITY_ROUND, .weight = 1},
     {3, &fake, GREEDY, ACTIVITY_ROUND, .weight = 1},
-    {2, &fake, ONCE, ACTIVITY_ROUND | ACTIVITY_CLOSING, .weight = 1},
+    {2, &fake, ONCE, ACTIVITY_ROUND | ACTIVITY_AFTER, .weight = 1},
     {1, &fake, OVERTIME, ACTIVITY_OVERTIME, .weight = 0},
-    {0, &joined, CLOSING, ACTIVITY_CLOSING, .weight = 2},
+    {0, &joined, CLOSING, ACTIVITY_AFTER, .weight = 2},
     {.activity = NULL}};
 
 #pragma GCC diagnostic ignored "-Wunused-parameter"
@@ -136,11 +136,11 @@ bool job_run_end(struct job *job, struct job_run *run) {
 
 static void play(struct scene s) {
   struct budget *budget = budget_open(0);
-  struct options options = {.value[OPTION_PLAN_AFTER].number = s.plan_after};
+  const struct config config = {.plan.first_states = s.plan_after};
   struct loaded loaded = {.arena = arena_open(budget, BUDGET_MODEL)};
   static struct plan_task planned[5];
   struct plan plan = {.task = planned,
-                      .o = &options,
+                      .config = &config,
                       .loaded = &loaded,
                       .n_tasks = s.tasks,
                       .threads.n = 1,
@@ -163,10 +163,10 @@ static void play(struct scene s) {
   scene = s;
   scene.sched = &sched;
   scene.task = task;
-  schedule_open(&sched);
+  schedule_search_first(&sched);
   schedule_lead(&sched, 0, 0);
   schedule_finish(&sched);
-  schedule_close(&sched);
+  schedule_test_vacuity(&sched);
   arena_close(loaded.arena);
   budget_close(budget);
 }

@@ -17,6 +17,7 @@
 #include "base/system/sort.h"
 #include "base/system/system.h"
 #include "base/utf8.h"
+#include "driver/config/front_end.h"
 #include "driver/load/loader.h"
 #include "driver/output/target.h"
 #include "lang/lang.h"
@@ -137,7 +138,7 @@ static void print_row(const struct batch *s, uint32_t i, int width) {
                                       [OUTCOME_INCONCLUSIVE] = STYLE_WARN,
                                       [OUTCOME_REJECTED] = STYLE_BAD};
   const struct child_head *head = &s->reply[i].head;
-  const bool color = loaded_color(s->o, stdout), varies = s->sizes.n > 0;
+  const bool color = config_color(s->o, stdout), varies = s->sizes.n > 0;
   printf("%s%*s  ", s->reply[i].label, width - utf8_width(s->reply[i].label), "");
   if (batch_is_test(s))
     printf("%s%s%s  %-12s", style_on(color, head->status == 0 ? STYLE_GOOD : STYLE_BAD),
@@ -290,7 +291,7 @@ bool batch_has_several(const struct options *o) {
   bool has_several_sizes = false;
   uint32_t cursor = 0;
   for (const char *text; (text = options_next(o, OPTION_VARY, &cursor)) != NULL;)
-    has_several_sizes |= loaded_single_size(text) == 0;
+    has_several_sizes |= front_end_single_size(text) == 0;
   return has_several_models(o) || has_several_sizes;
 }
 

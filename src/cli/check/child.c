@@ -139,7 +139,7 @@ static void print_remarks(const struct child *c, const struct outcome *outcome,
   const bool quiet = c->o->value[OPTION_QUIET].given;
   if (quiet)
     vacuous_print(outcome, "warning: ", false, texts->file[CHILD_MESSAGES]);
-  vacuous_print(outcome, "    ", loaded_color(c->o, stdout), texts->file[CHILD_REMARKS]);
+  vacuous_print(outcome, "    ", config_color(c->o, stdout), texts->file[CHILD_REMARKS]);
   if (c->test_suffix == NULL && !c->o->value[OPTION_NO_DEADLOCK].given &&
       !(c->hooks != NULL && outcome_skips_deadlocks(outcome)))
     outcome_note_deadlocks(outcome, quiet ? "" : "    ",
@@ -154,7 +154,7 @@ static void print_texts(const struct child *c, const struct options *o, struct d
                          texts->file[CHILD_SENTENCE]);
   fputs(outcome_remark(with_trail != NULL ? with_trail : &outcome),
         texts->file[CHILD_SENTENCE]);
-  expected_print_unmet(&outcome, "    ", loaded_color(o, stdout), texts->file[CHILD_UNMET]);
+  expected_print_unmet(&outcome, "    ", config_color(o, stdout), texts->file[CHILD_UNMET]);
   if (o->problem[0] != '\0')
     fprintf(o->messages, "%s: error: %s\n", c->label, o->problem);
   if (driver_result(d)->trail_command != NULL)

@@ -152,7 +152,7 @@ static void print_keys(const struct conformance *c) {
 
 void conformance_print(const struct runs *r, const struct conformance *c) {
   static const char *const style[] = {STYLE_GOOD, STYLE_WARN, STYLE_BAD, STYLE_BAD, STYLE_BAD};
-  const bool color = loaded_color(r->o, stdout);
+  const bool color = config_color(r->o, stdout);
   printf("%s%s%s: ", style_on(color, style[c->verdict]), conformance_word(c->verdict),
          style_off(color));
   fail_print_clean(stdout, c->log);

@@ -118,7 +118,7 @@ static void parse(void *reading, struct arena *arena) {
   FILE *nowhere = fopen("/dev/null", "we");
   command.options.messages = nowhere != NULL ? nowhere : stderr;
   if (loaded_start(l, &command.options)) {
-    const char *const *invariant = loaded_invariants(l, l->o, &n);
+    const char *const *invariant = loaded_invariants(l, &n);
     r->document->fails = !loaded_parse(l, invariant, n);
     note_includes(r, !r->document->fails);
     diag_each(l->diag, add_item, r);

@@ -199,7 +199,7 @@ static json_t *compile(const struct recording *r, struct recording_expression *e
   if (!is_parsed && e->model.status == EXIT_INCONCLUSIVE && e->model.diag != original.diag &&
       diag_errors(e->model.diag) > 0)
     why = rpc_text("%s", diag_first_error(e->model.diag).text);
-  if (why == NULL && !(is_parsed && loaded_compile(&e->model, original.o, false)))
+  if (why == NULL && !(is_parsed && loaded_compile(&e->model, false)))
     why = rpc_text("%s", e->model.why);
   if (why == NULL && !has_same_layout(e->model.ts->shape, original.ts->shape))
     why = rpc_text("it reads something that is not part of the state");

@@ -133,7 +133,7 @@ static const char *after_first_line(const char *text) {
 /* A violation is followed by the whole report, for the model with every fence. */
 static void print_result(const struct fence_search *s) {
   const struct child *child = s->result->child;
-  outcome_print_word(s->result->verdict, stdout, loaded_color(s->o, stdout));
+  outcome_print_word(s->result->verdict, stdout, config_color(s->o, stdout));
   printf("%s\n", sentence_of(s));
   if (s->result->verdict != OUTCOME_VIOLATED || s->o->value[OPTION_QUIET].given)
     fputs(child->text[CHILD_UNMET], stdout);
@@ -251,7 +251,7 @@ static bool check_expectations(struct fence_search *s) {
 static int find_fences(struct fence_search *s) {
   struct loaded *l = &s->loaded;
   uint32_t n = 0;
-  const char *const *invariant = loaded_invariants(l, s->o, &n);
+  const char *const *invariant = loaded_invariants(l, &n);
   if (!loaded_parse(l, invariant, n) || !write_files(s))
     return l->status;
   s->weak = l->model->weak;

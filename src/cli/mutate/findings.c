@@ -107,7 +107,7 @@ static struct scores scores_of(const struct campaign *c) {
 /* ---- text ---- */
 
 static void print_lines(const struct campaign *c, char sign, const char *text) {
-  const bool color = loaded_color(c->o, stdout);
+  const bool color = config_color(c->o, stdout);
   const struct source *s = source_make(c->loaded.arena, "", text, (uint32_t)strlen(text));
   for (uint32_t i = 0; i < s->n_lines; i++) {
     const struct span line = mutant_lines((struct span){s, s->line[i], s->line[i]});
@@ -153,7 +153,7 @@ static void print_scores(const struct campaign *c) {
 }
 
 static void print_group(const struct campaign *c, enum mutant_result r) {
-  const bool color = loaded_color(c->o, stdout), is_single = c->o->value[OPTION_MUTANT].given;
+  const bool color = config_color(c->o, stdout), is_single = c->o->value[OPTION_MUTANT].given;
   const bool has_scores = r == MUTANT_NOTICED && !is_single;
   if (campaign_count(c, r) == 0 && !has_scores)
     return;
@@ -185,7 +185,7 @@ static const char *describe_unchecked(struct arena *arena, const struct unchecke
 
 static void print_unchecked(const struct campaign *c) {
   struct arena *arena = c->loaded.arena;
-  const bool color = loaded_color(c->o, stdout);
+  const bool color = config_color(c->o, stdout);
   printf("%s%u no longer checked:%s the baseline has these changes as noticed; restore their "
          "test line or options, delete the code, or write the baseline again\n",
          style_on(color, STYLE_BAD), c->unchecked.n, style_off(color));

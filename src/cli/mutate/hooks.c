@@ -139,8 +139,8 @@ static void describe_mutant(const struct child *child, struct driver *d, FILE *c
 /* The latest come first, since neighbouring changes tend to fail alike. */
 static bool replay_all(const struct child *child, struct loaded *l, FILE *out) {
   uint32_t n = 0;
-  const char *const *invariant = loaded_invariants(l, l->o, &n);
-  if (!loaded_parse(l, invariant, n) || !loaded_compile(l, l->o, false))
+  const char *const *invariant = loaded_invariants(l, &n);
+  if (!loaded_parse(l, invariant, n) || !loaded_compile(l, false))
     return false;
   for (uint32_t i = 0; i < child->n_hints && !guard_must_stop(); i++) {
     const char *text = child->hint[i];

@@ -50,7 +50,7 @@ static void drop_own_options(struct arena *arena, struct options *o) {
                              OPTION_SKIP,
                              OPTION_KNOWN,
                              OPTION_WRITE_BASELINE,
-                             loaded_is_manual(o) ? OPTION_THREADS : OPTIONS,
+                             config_resolve(o).plan.is_manual ? OPTION_THREADS : OPTIONS,
                              OPTIONS};
   drop_options(arena, o, own);
 }
@@ -169,7 +169,7 @@ static bool parse(struct campaign *c, struct parsed_model *p, bool shows_errors)
     arena_guard_fallback(l->arena, c->on_exhausted);
     l->color = c->loaded.color;
     l->how.mutations = &p->mutations;
-    const char *const *invariant = loaded_invariants(l, l->o, &n);
+    const char *const *invariant = loaded_invariants(l, &n);
     ok = loaded_parse(l, invariant, n) &&
          (l->model != NULL ||
           loaded_fail(l, EXIT_INVALID, "%s: only models in Promela and DVE can be mutated",
@@ -442,7 +442,7 @@ static bool verify(struct campaign *c, struct suite_check k, struct check_suite 
   show_messages(&k, passed);
   if (shows_verdicts(c) && verdict == OUTCOME_VERIFIED) {
     print_title(&k);
-    outcome_print_word(OUTCOME_VERIFIED, stdout, loaded_color(c->o, stdout));
+    outcome_print_word(OUTCOME_VERIFIED, stdout, config_color(c->o, stdout));
     printf("%s\n%s%s", k.model.text[CHILD_SENTENCE], k.model.text[CHILD_WITNESSES],
            k.model.text[CHILD_REMARKS]);
   }

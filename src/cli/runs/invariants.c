@@ -21,12 +21,12 @@ static bool refuse(struct loaded *l, const char *claim) {
 bool invariants_choose(struct invariants *all, struct loaded *l) {
   const struct ts_shape *shape = l->ts->shape;
   const struct ts_notes *notes = ts_notes(shape);
-  const char *unknown = claim_names_unknown(l->arena, shape, l->o);
+  const char *unknown = claim_names_unknown(l->arena, shape, l->config.properties.claims);
   if (unknown != NULL)
     return loaded_fail(l, EXIT_INVALID, "%s", unknown);
   for (uint32_t i = 0; i < shape->n_claims; i++) {
     const struct claim *claim = &shape->claim[i];
-    if (!claim->is_requested && !claim_names_given(l->o, claim))
+    if (!claim->is_requested && !claim_names_given(l->config.properties.claims, claim))
       *ARENA_PUSH(l->arena, &all->unchecked) = claim->name;
     else if (is_invariant(shape, claim))
       *ARENA_PUSH(l->arena, &all->claims) = i;

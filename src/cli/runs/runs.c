@@ -212,14 +212,14 @@ static bool load(struct runs *r, bool reads_output) {
   const char *command = options_command(r->o->command)->name;
   l->how.skips_claims = true;
   l->how.allow_c = true; /* it is refused below, before it can run */
-  r->invariants.text = loaded_invariants(l, r->o, &r->invariants.n_texts);
+  r->invariants.text = loaded_invariants(l, &r->invariants.n_texts);
   if (!loaded_parse(l, r->invariants.text, r->invariants.n_texts))
     return false;
   if (l->model == NULL || !l->model->has_instances || l->model->embedded != NULL)
     return loaded_fail(l, EXIT_INVALID, "%s: cairn %s needs a Promela model without embedded C",
                        l->path, command);
   l->how.allow_c = false;
-  if (!loaded_compile(l, r->o, false))
+  if (!loaded_compile(l, false))
     return false;
   r->model = l->ts;
   r->notes = ts_notes(l->ts->shape);

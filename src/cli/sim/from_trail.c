@@ -86,7 +86,7 @@ static bool make_room(struct sim *s) {
   const struct named_action *name = name_actions(l->arena, l->ts->shape);
   open_trail_close(&s->trail);
   l->process_slots = IR_MAX_LIVE;
-  if (!loaded_recompile(l, l->o, false))
+  if (!loaded_recompile(l, false))
     return false;
   const uint32_t *number = renumber(l->arena, name, n_old, l->ts->shape);
   for (uint32_t i = 0; i < s->prefix.n_events; i++)
@@ -117,8 +117,9 @@ static const struct options *without_claims(struct arena *arena, const struct op
 
 /* True if the claim that the options name is that of the trail. */
 static bool names_own_claim(const struct sim *s) {
+  const struct config_list names = config_resolve(s->o).properties.claims;
   return s->trail.product != NULL &&
-         (!s->o->value[OPTION_CLAIM].given || claim_names_given(s->o, &s->trail.claim));
+         (!names.is_given || claim_names_given(names, &s->trail.claim));
 }
 
 static bool open_prefix(struct sim *s) {

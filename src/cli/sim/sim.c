@@ -70,7 +70,7 @@ static bool open_product(struct sim *s) {
   if (s->trail.loaded == NULL) {
     struct ts *own = l->ts;
     l->ts = s->events.drawn != NULL ? s->events.drawn : own;
-    const bool fine = single_claim_open(l, s->o, &s->product);
+    const bool fine = single_claim_open(l, &s->product);
     l->ts = own;
     return fine;
   }
@@ -108,7 +108,7 @@ static bool run(struct sim *s) {
   s->random = s->seed;
   bool ok = steps_open(&s->steps, s->ts, stdout, s->loaded.budget) &&
             expand_open(&s->events.expand, s->ts, s->loaded.budget);
-  s->steps.color = loaded_color(s->o, stdout);
+  s->steps.color = config_color(s->o, stdout);
   ok = ok && sim_begin(s) && (s->is_interactive ? sim_run_interactive(s) : run_random(s));
   if (!ok)
     return s->loaded.status == 0 &&
@@ -137,10 +137,10 @@ static bool load(struct sim *s) {
   l->how.backward = s->o->value[OPTION_INTERACTIVE].given;
   if (s->o->value[OPTION_FROM].given)
     return sim_open_from(s);
-  const char *const *invariant = loaded_invariants(l, s->o, &n);
+  const char *const *invariant = loaded_invariants(l, &n);
   l->process_slots = IR_MAX_LIVE;
   l->how.reads_input = true;
-  return loaded_parse(l, invariant, n) && loaded_compile(l, s->o, false);
+  return loaded_parse(l, invariant, n) && loaded_compile(l, false);
 }
 
 int command_sim(const struct options *o) {

@@ -173,7 +173,7 @@ int spin_print_automata(struct spin *s) {
     spin_leave_pan(s, &l);
   for (uint32_t i = 0; fine && i < l.model->n_processes; i++)
     print_process(&p, l.model->process[i]);
-  fine = fine && loaded_compile(&l, l.o, false);
+  fine = fine && loaded_compile(&l, false);
   for (uint32_t i = 0; fine && i < l.ts->shape->n_claims; i++) {
     const struct claim *claim = &l.ts->shape->claim[i];
     struct claim whole;

@@ -476,7 +476,7 @@ static int simulate(struct spin *s, const struct options *o, uint64_t seed, bool
   *fine = loaded_start(&l, o);
   l.process_slots = IR_MAX_LIVE;
   l.how.reads_input = true;
-  *fine = *fine && loaded_parse(&l, NULL, 0) && loaded_compile(&l, o, false);
+  *fine = *fine && loaded_parse(&l, NULL, 0) && loaded_compile(&l, false);
   if (*fine) {
     *fine = (sim_events_open(&events, &l, (struct sim_events_config){l.ts, seed, 0, false}) &&
              begin(&r, events.model, &l) && expand_open(&events.expand, r.ts, l.budget) &&

@@ -39,7 +39,7 @@ static void print_heading(const struct printer *s) {
   if (s->run->error->kind == SEARCH_NO_ERROR)
     printf("a run of %u step%s, %s\n", n, n == 1 ? "" : "s", origin_of(s));
   else
-    outcome_print_verdict(&s->outcome, stdout, loaded_color(s->o, stdout));
+    outcome_print_verdict(&s->outcome, stdout, config_color(s->o, stdout));
   fputc('\n', stdout);
 }
 
@@ -62,7 +62,7 @@ static bool print_steps(struct printer *s) {
   struct steps steps;
   if (!steps_open(&steps, s->run->ts, stdout, budget))
     return loaded_fail(s->run->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
-  steps.color = loaded_color(s->o, stdout);
+  steps.color = config_color(s->o, stdout);
   steps.full = s->o->value[OPTION_FULL].given;
   steps.is_unfolded = steps.full || s->o->value[OPTION_DETAILS].given;
   steps.filter = s->filter;

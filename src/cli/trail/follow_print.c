@@ -89,7 +89,7 @@ void follow_print(struct loaded *l, const struct follow_result *r, const char *w
   arena_at_close(arena, close_printing, p);
   if (!steps_open(steps, l->ts, stdout, l->budget))
     arena_fail(arena);
-  const bool color = steps->color = loaded_color(l->o, stdout);
+  const bool color = steps->color = config_color(l->o, stdout);
   steps->full = l->o->value[OPTION_FULL].given;
   steps->n_events = r->run.n_events;
   steps_replay(steps, &r->run, l->budget);

@@ -451,7 +451,7 @@ static bool load_model(struct open_trail *s) {
    * events do not depend on this, but a report may list all events of a state. */
   l->reductions |= s->file.paths.n > 0 ? REDUCE_JOIN : 0u;
   l->merging = s->file.merging;
-  return loaded_compile(l, s->loaded->o, false);
+  return loaded_compile(l, false);
 }
 
 /* The claim that the trail names, after `skip` others that fit; or NULL. A formula may have the
@@ -552,7 +552,7 @@ static bool follow_names(struct open_trail *s) {
   if (l->model != NULL && (l->reductions & REDUCE_MERGE)) {
     open_trail_close(s);
     l->reductions &= ~(unsigned)REDUCE_MERGE;
-    if (!loaded_recompile(l, l->o, false))
+    if (!loaded_recompile(l, false))
       return false;
     if (follow_claims(s, &adoption))
       return true;
@@ -577,8 +577,7 @@ static bool trail_holds(struct open_trail *s) {
       break;
     s->n_claims_tried = has_namesake ? s->n_claims_tried + 1 : 0;
     open_trail_close(s);
-    if ((!has_namesake && !loaded_recompile(s->loaded, s->loaded->o, false)) ||
-        !open_product(s))
+    if ((!has_namesake && !loaded_recompile(s->loaded, false)) || !open_product(s))
       return false;
     if (open_trail_validate(s) == NULL)
       return true;

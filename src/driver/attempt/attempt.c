@@ -28,17 +28,17 @@ static bool is_for_goal(const struct attempt *a) {
 }
 
 static void set_options(struct attempt *a) {
-  const struct option_value *v = a->plan->o->value;
+  const struct config *config = a->plan->config;
   struct search_options *search = &a->search;
   search->deadlock_is_error = plan_counts_deadlocks(a->plan, a->task, a->system.ts->shape);
   a->outcome.ends_are_errors = search->deadlock_is_error;
-  search->keep_going = options_keep_going(a->plan->o) && !is_for_goal(a);
-  search->max_errors = search->keep_going ? v[OPTION_MAX_ERRORS].number : 0;
+  search->keep_going = a->plan->config->limits.keeps_going && !is_for_goal(a);
+  search->max_errors = search->keep_going ? config->limits.errors : 0;
   search->reduce.check = a->system.por;
-  search->parents = !v[OPTION_NO_PARENTS].given;
+  search->parents = !config->methods.no_parents;
   search->parallel.stack_bytes = threads_stack_bytes(a->variant->loaded);
-  search->limit.states = v[OPTION_MAX_STATES].number;
-  search->limit.depth = v[OPTION_MAX_DEPTH].number;
+  search->limit.states = config->limits.states;
+  search->limit.depth = config->limits.depth;
   if (loaded_net(a->variant->loaded) != NULL)
     observers_attach(&a->observers, a->plan, a->task, a->variant->loaded, search, &a->outcome);
 }
@@ -71,8 +71,8 @@ bool attempt_open(struct attempt *a, const char **refusal) {
     return true;
   if (!system_wrap(&a->system, l))
     return false;
-  const struct option_value *order = &a->plan->o->value[OPTION_ORDER];
-  a->outcome.order = order->given ? order->text : a->search.order.kind->name;
+  const struct config_methods *named = &a->plan->config->methods;
+  a->outcome.order = named->names_order ? named->order : a->search.order.kind->name;
   a->outcome.is_partial = !plan_covers(claim, &a->search);
   set_options(a);
   a->search.hiding = a->search.keep_going ? judge_hiding_faults(l, a->outcome.shape) : NULL;
@@ -84,7 +84,7 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   a->numbered.task = attempt_task(a);
   numbered_attach(&a->numbered, &a->search);
   a->search.trails.of_errors &= !is_for_goal(a);
-  *refusal = methods_measure(&a->plan->methods, a->plan->o, l, a->system.ts, &a->search);
+  *refusal = methods_measure(&a->plan->methods, a->plan->config, l, a->system.ts, &a->search);
   return *refusal == NULL;
 }
 
@@ -306,8 +306,7 @@ static uint32_t width_of(const struct attempt *a, uint32_t all) {
  * one finds an error or is exact. A model with external state gets only one. */
 bool attempt_search(struct attempt *a, bool is_tentative) {
   const struct loaded *l = a->plan->loaded;
-  const uint32_t all =
-      a->role == ATTEMPT_ASIDE ? 1 : (uint32_t)a->plan->o->value[OPTION_RUNS].number;
+  const uint32_t all = a->role == ATTEMPT_ASIDE ? 1 : a->plan->config->methods.runs;
   const uint32_t width = width_of(a, all);
   struct swarm_run *wave = width == 0 ? NULL : ARENA_ARRAY(l->arena, width, struct swarm_run);
   struct runs runs = {.run = all == 1 ? &a->only_run
@@ -413,7 +412,7 @@ bool attempt_judge(struct attempt *a) {
     outcome->reason = judge_endless(l, outcome);
   if (outcome->reason == NULL)
     outcome->reason = judge_fairness(l, a->system.base, outcome);
-  system_judge(&a->system, plan->o, outcome);
+  system_judge(&a->system, plan->loaded, outcome);
   system_unwrap(&a->system);
   a->search.reduce.check = NULL;
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL && !is_for_goal(a))

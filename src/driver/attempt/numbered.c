@@ -85,7 +85,7 @@ static bool write_file(struct numbered *n, const char *path, const struct ts *ts
 static bool save(struct numbered *n, const char *path, const struct search_error *error,
                  char why[static TARGET_MESSAGE_SIZE]) {
   const struct plan *plan = n->plan;
-  const bool force = plan->mode.trail_stem != NULL || plan->o->value[OPTION_FORCE].given;
+  const bool force = plan->mode.trail_stem != NULL || plan->config->output.forces;
   if (error->trail.initial == TS_NONE) {
     snprintf(why, TARGET_MESSAGE_SIZE, "the search could not rebuild the run");
     return false;
@@ -151,12 +151,12 @@ static void note_error(void *context, const struct search_error *error, uint64_t
 }
 
 void numbered_attach(struct numbered *n, struct search_options *search) {
-  const struct option_value *v = n->plan->o->value;
+  const struct config *config = n->plan->config;
   n->fairness = n->plan->search.fairness;
-  if (n->is_wanted || v[OPTION_ALL_TRAILS].given || v[OPTION_TRAIL].given ||
+  if (n->is_wanted || config->output.writes_all_trails || config->output.trail != NULL ||
       n->plan->mode.trail_stem != NULL)
     search->trails =
-        (struct search_trail_options){numbered_write, n, v[OPTION_ALL_TRAILS].given,
+        (struct search_trail_options){numbered_write, n, config->output.writes_all_trails,
                                       n->plan->mode.error_found == NULL ? NULL : note_error};
   if (n->plan->mode.search_begins != NULL)
     n->plan->mode.search_begins(n->plan->mode.context);
@@ -173,7 +173,7 @@ void numbered_report(const struct numbered *n) {
   const struct options *o = n->plan->o;
   if (n->lost > 1)
     fprintf(o->messages, "warning: %s trails were not written\n", number_grouped(n->lost).at);
-  if (n->written == 0 || n->plan->mode.trail_stem != NULL || o->value[OPTION_QUIET].given)
+  if (n->written == 0 || n->plan->mode.trail_stem != NULL || n->plan->config->output.is_quiet)
     return;
   print_name(n, "note: wrote ", n->min);
   if (n->max > n->min)

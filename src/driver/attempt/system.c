@@ -58,7 +58,7 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
     return true;
   if (claim != NULL && claim->assumes_fairness)
     s->symmetry = &stated;
-  else if (l->o->value[OPTION_FAIRNESS].number != SEARCH_UNFAIR && !s->ignores_fairness &&
+  else if (l->config.properties.fairness != SEARCH_UNFAIR && !s->ignores_fairness &&
            claim != NULL && claim->has_cycles && group->has_fair_member)
     s->symmetry = &unfair;
   else if (!l->names_symmetry && l->needs_unreached &&
@@ -80,7 +80,7 @@ static void open_quotient(struct system *s, const struct loaded *l, const struct
     s->ts = s->base = NULL;
   if (s->base == NULL || !symmetry_is_applied(s->symmetry))
     return;
-  if (options_checks(l->o, OPTIONS_SYMMETRY))
+  if (config_checks(&l->config, OPTIONS_SYMMETRY))
     s->base = s->renamings = symmetry_check_open(s->base, s->symmetry, claim, l->budget);
   if (s->base != NULL)
     s->base = s->quotient = quotient_open(s->base, s->symmetry, l->budget);
@@ -121,16 +121,15 @@ const char *system_open(struct system *s, const struct loaded *l, const struct c
 }
 
 bool system_wrap(struct system *s, const struct loaded *l) {
-  const struct options *o = l->o;
-  if (o->value[OPTION_SELF_CHECK].given)
+  if (l->config.checks.of_model)
     s->ts = s->checker = ts_check_open(s->ts, l->budget);
-  if (s->ts != NULL && options_checks(o, OPTIONS_INDEPENDENCE))
+  if (s->ts != NULL && config_checks(&l->config, OPTIONS_INDEPENDENCE))
     s->ts = s->diamond = ts_diamond_open(s->ts, l->budget);
   if (s->ts != NULL && s->ts->shape->facts != NULL && (l->checked & ~(unsigned)REDUCE_JOIN))
     s->ts = s->facts = ts_facts_open(s->ts, s->ts->shape->facts, l->budget);
-  if (s->ts != NULL && options_checks(o, OPTIONS_JOIN))
+  if (s->ts != NULL && config_checks(&l->config, OPTIONS_JOIN))
     s->ts = s->joins = join_check_open(s->ts, l->budget);
-  if (s->ts != NULL && options_checks(o, OPTIONS_POR)) {
+  if (s->ts != NULL && config_checks(&l->config, OPTIONS_POR)) {
     s->por = por_check_open(s->base, l->budget);
     return s->por != NULL;
   }
@@ -160,22 +159,22 @@ void system_close(struct system *s) {
 }
 
 /* Reports on --check merge and --check dead. Returns the number of states left untested. */
-static uint64_t judge_reductions(const struct system *s, const struct options *o,
+static uint64_t judge_reductions(const struct system *s, const struct loaded *l,
                                  const char **reason) {
   const char *complaint = s->facts == NULL ? NULL : ts_facts_complaint(s->facts);
   complaint = complaint != NULL ? complaint : s->complaint;
   if (complaint != NULL) {
-    fprintf(o->messages, "internal error: %s\n", complaint);
+    fprintf(l->o->messages, "internal error: %s\n", complaint);
     *reason = "what a reduction takes for granted is wrong";
   }
   if (s->facts == NULL)
     return 0;
-  if (complaint == NULL && !o->value[OPTION_QUIET].given)
-    fprintf(o->messages, "note: %llu facts about states hold\n",
+  if (complaint == NULL && !l->config.output.is_quiet)
+    fprintf(l->o->messages, "note: %llu facts about states hold\n",
             (unsigned long long)ts_facts_tested(s->facts));
   const struct ts_fault *failure = ts_facts_failure(s->facts);
   if (failure != NULL && failure->position.file != NULL)
-    fprintf(o->messages,
+    fprintf(l->o->messages,
             "note: a step that would be merged fails (%s:%u); with --keep-going, a merged "
             "search is then repeated without merging\n",
             failure->position.file, failure->position.line);
@@ -183,37 +182,38 @@ static uint64_t judge_reductions(const struct system *s, const struct options *o
 }
 
 /* Reports on --check join. Returns the number of states left untested. */
-static uint64_t judge_joins(const struct system *s, const struct options *o,
+static uint64_t judge_joins(const struct system *s, const struct loaded *l,
                             const char **reason) {
   if (s->joins == NULL)
     return 0;
   const struct join_check_report report = join_check_report(s->joins);
   if (report.complaint != NULL) {
-    fprintf(o->messages, "internal error: %s\n", report.complaint);
+    fprintf(l->o->messages, "internal error: %s\n", report.complaint);
     *reason = "joining paths changes the events of a state";
-  } else if (!o->value[OPTION_QUIET].given) {
-    fprintf(o->messages, "note: joining paths keeps all outcomes, in %llu of %llu events\n",
+  } else if (!l->config.output.is_quiet) {
+    fprintf(l->o->messages, "note: joining paths keeps all outcomes, in %llu of %llu events\n",
             (unsigned long long)report.joined, (unsigned long long)report.events);
   }
   return report.untested;
 }
 
 /* Reports on --check symmetry. Returns the number of tests left out. */
-static uint64_t judge_renamings(const struct system *s, const struct options *o,
+static uint64_t judge_renamings(const struct system *s, const struct loaded *l,
                                 const char **reason) {
-  const bool is_noted = options_checks(o, OPTIONS_SYMMETRY) && !o->value[OPTION_QUIET].given;
+  const bool is_noted =
+      config_checks(&l->config, OPTIONS_SYMMETRY) && !l->config.output.is_quiet;
   if (s->renamings == NULL) {
     if (is_noted)
       fputs("note: --check symmetry had nothing to test: no renaming is applied\n",
-            o->messages);
+            l->o->messages);
     return 0;
   }
   const struct symmetry_check_report report = symmetry_check_report(s->renamings);
   if (report.complaint != NULL) {
-    fprintf(o->messages, "internal error: %s\n", report.complaint);
+    fprintf(l->o->messages, "internal error: %s\n", report.complaint);
     *reason = "a renaming of processes is no symmetry";
   } else if (is_noted) {
-    fprintf(o->messages, "note: renaming commutes with the successors in %llu tests\n",
+    fprintf(l->o->messages, "note: renaming commutes with the successors in %llu tests\n",
             (unsigned long long)report.tested);
   }
   return report.untested;
@@ -250,8 +250,7 @@ static void print_por_note(FILE *out, const struct por_check_report *report,
 }
 
 /* Completes --check por. True if it lacked memory for some test. */
-static bool judge_por(const struct system *s, const struct options *o,
-                      struct outcome *outcome) {
+static bool judge_por(const struct system *s, const struct loaded *l, struct outcome *outcome) {
   if (s->por == NULL)
     return false;
   const bool has_proviso = !has_pending_proviso(s, outcome);
@@ -259,15 +258,15 @@ static bool judge_por(const struct system *s, const struct options *o,
     por_check_proviso(s->por, true);
   const struct por_check_report report = por_check_report(s->por);
   if (report.complaint != NULL) {
-    fprintf(o->messages, "internal error: %s\n", report.complaint);
+    fprintf(l->o->messages, "internal error: %s\n", report.complaint);
     outcome->reason = "partial order reduction breaks a condition of its proof";
-  } else if (!report.lacked_memory && !o->value[OPTION_QUIET].given) {
-    print_por_note(o->messages, &report, outcome, has_proviso);
+  } else if (!report.lacked_memory && !l->config.output.is_quiet) {
+    print_por_note(l->o->messages, &report, outcome, has_proviso);
   }
   return report.lacked_memory;
 }
 
-void system_judge(const struct system *s, const struct options *o, struct outcome *outcome) {
+void system_judge(const struct system *s, const struct loaded *l, struct outcome *outcome) {
   const char **reason = &outcome->reason;
   outcome->symmetry = s->symmetry;
   if (s->quotient != NULL && outcome->result->reached != NULL)
@@ -279,22 +278,22 @@ void system_judge(const struct system *s, const struct options *o, struct outcom
   uint64_t untested = s->checker == NULL ? 0 : ts_check_untested(s->checker);
   const char *complaint = s->checker == NULL ? NULL : ts_check_complaint(s->checker);
   if (complaint != NULL) {
-    fprintf(o->messages, "internal error: a fact about the model is wrong: %s\n", complaint);
+    fprintf(l->o->messages, "internal error: a fact about the model is wrong: %s\n", complaint);
     *reason = "a compiled fact about the model is wrong";
   }
   complaint = s->diamond == NULL ? NULL : ts_diamond_complaint(s->diamond);
   untested += s->diamond == NULL ? 0 : ts_diamond_untested(s->diamond);
   if (complaint != NULL) {
-    fprintf(o->messages, "internal error: %s\n", complaint);
+    fprintf(l->o->messages, "internal error: %s\n", complaint);
     *reason = "actions that are said to be independent do not commute";
-  } else if (s->diamond != NULL && !o->value[OPTION_QUIET].given) {
-    fprintf(o->messages, "note: %llu pairs of independent events commute\n",
+  } else if (s->diamond != NULL && !l->config.output.is_quiet) {
+    fprintf(l->o->messages, "note: %llu pairs of independent events commute\n",
             (unsigned long long)ts_diamond_pairs(s->diamond));
   }
-  untested += judge_reductions(s, o, reason);
-  untested += judge_joins(s, o, reason);
-  untested += judge_renamings(s, o, reason);
-  if (judge_por(s, o, outcome))
+  untested += judge_reductions(s, l, reason);
+  untested += judge_joins(s, l, reason);
+  untested += judge_renamings(s, l, reason);
+  if (judge_por(s, l, outcome))
     untested++;
   if (untested > 0 && *reason == NULL)
     *reason = "memory ran out while facts about the model were tested: not all were";

@@ -39,7 +39,7 @@ const char *system_open_paths(struct system *, const struct loaded *, const stru
 bool system_wrap(struct system *, const struct loaded *);
 /* After the search, prints what the self-checks found, and sets outcome->reason if that
  * invalidates the verdict. */
-void system_judge(const struct system *, const struct options *, struct outcome *);
+void system_judge(const struct system *, const struct loaded *, struct outcome *);
 /* Closes the decorators. */
 void system_unwrap(struct system *);
 /* May be called twice. */

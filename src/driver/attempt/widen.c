@@ -19,7 +19,7 @@ enum {
 /* The net, if a counter can overflow and --token-bits does not fix the width; else NULL. */
 static const struct net_model *net_to_widen(const struct attempt *a) {
   const struct net_model *net = loaded_net(a->variant->loaded);
-  const bool is_fixed = a->plan->o->value[OPTION_TOKEN_BITS].given;
+  const bool is_fixed = a->plan->config->nets.has_fixed_bits;
   return net != NULL && !is_fixed && net->shape->n_faults > 0 ? net : NULL;
 }
 
@@ -33,11 +33,11 @@ static bool has_overflowed(const struct attempt *a) {
 /* True if the command asks neither for other errors nor for the statistics of a bounded
  * search. */
 static bool may_end_early(const struct attempt *a) {
-  const struct option_value *v = a->plan->o->value;
+  const struct config *config = a->plan->config;
   const struct search_options *s = &a->search;
-  return a->system.product == NULL && a->task->query == NULL && !v[OPTION_INVARIANT].given &&
-         !s->keep_going &&
-         !(v[OPTION_PROPERTY].number & ~(uint64_t)(OPTIONS_SAFETY | OPTIONS_TERMINAL)) &&
+  return a->system.product == NULL && a->task->query == NULL &&
+         !config->properties.invariants.is_given && !s->keep_going &&
+         !(config->properties.named & ~(uint64_t)(OPTIONS_SAFETY | OPTIONS_TERMINAL)) &&
          s->limit.states == 0 && s->limit.depth == 0 && s->limit.visits == 0 &&
          s->checkpoint.resume == NULL && s->checkpoint.write == NULL &&
          s->parallel.ranks == NULL;

@@ -119,7 +119,7 @@ void checkpoint_instruct_loader(const struct checkpoint *c, struct loaded *l) {
   l->merging = (enum ts_merging)c->stage.merging;
   l->how.premises = (enum premises_use)c->stage.premises;
   l->how.is_tolerant = true;
-  if (loaded_implies_acceptance(l->o))
+  if (l->config.properties.implies_acceptance)
     old_checkpoint_restore_labels(&c->writer, &l->how);
 }
 
@@ -334,11 +334,12 @@ static void take_manifest(struct checkpoint *c) {
 
 const char *checkpoint_open(struct checkpoint *c, const struct options *o, struct loaded *l,
                             struct search_checkpoint_options *options) {
-  const char *write = o->value[OPTION_CHECKPOINT].text, *why = NULL;
-  c->resume = o->value[OPTION_RESUME].text;
+  const char *write = l->config.output.checkpoint, *why = NULL;
+  c->resume = l->config.output.resume;
   if (write == NULL && c->resume == NULL)
     return NULL;
   c->typed = o;
+  c->is_quiet = l->config.output.is_quiet;
   c->last = clock_now();
   c->options = settings_text(o, l->arena);
   c->sink = sink_open(l->budget);
@@ -396,7 +397,7 @@ static struct saved_search saved_search_of(const struct checkpoint *c, const str
   return (struct saved_search){.writer = &c->writer,
                                .model = l->model,
                                .shape = l->ts->shape,
-                               .names_reductions = l->o->value[OPTION_REDUCE].given,
+                               .names_reductions = l->config.methods.reductions.is_given,
                                .has_indirect_header = c->headers.has_indirect};
 }
 
@@ -412,7 +413,7 @@ bool checkpoint_distrusts(struct checkpoint *c, const struct loaded *l,
 }
 
 static void report_distrust(const struct checkpoint *c) {
-  if (c->distrusted != NULL && !c->typed->value[OPTION_QUIET].given)
+  if (c->distrusted != NULL && !c->is_quiet)
     fprintf(c->typed->messages,
             "note: the version that wrote %s could miss errors under %s; the affected searches "
             "start again\n",
@@ -435,7 +436,7 @@ bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
   c->is_resumed = true;
   c->distrusted = sink_is_ok(c->sink) ? feature : NULL;
   report_distrust(c);
-  if (sink_is_ok(c->sink) && is_lost && !c->typed->value[OPTION_QUIET].given)
+  if (sink_is_ok(c->sink) && is_lost && !c->is_quiet)
     c_memory_explain_restart(c->typed->messages);
   return true;
 }
@@ -445,7 +446,7 @@ bool checkpoint_drop_outdated(struct checkpoint *c, const struct loaded *l) {
 static bool has_other_group(const struct checkpoint *c, const struct ts_shape *shape) {
   const bool differs =
       sink_is_ok(c->sink) && c->stage.group != checkpoint_group(shape, shape->renamings);
-  if (differs && !c->typed->value[OPTION_QUIET].given)
+  if (differs && !c->is_quiet)
     fprintf(
         c->typed->messages,
         "note: the version that wrote %s reduced this model by other symmetries; the search "

@@ -27,9 +27,10 @@ struct checkpoint {
   uint32_t partitions;     /* 0: the resumed search is sequential */
   void (*put_job)(void *context, struct sink *); /* saves the caller's other progress */
   void *context;
-  double last;                  /* when the last file was written, or the command began */
-  const char *options;          /* the options that affect the search, as text */
-  const struct options *typed;  /* the command line */
+  double last;                 /* when the last file was written, or the command began */
+  const char *options;         /* the options that affect the search, as text */
+  const struct options *typed; /* the command line */
+  bool is_quiet;
   const struct options *merged; /* `typed`, completed from the file; NULL: nothing to compare */
   const struct ts_shape *shape;
   const struct ts *searched;   /* the model of the current search, without its claim; or NULL */

@@ -27,9 +27,12 @@ struct side {
 
 /* Parses the methods that `o` names into *s. Returns an error message, or NULL. */
 static const char *read_side(struct side *s, const struct plan *p, const struct options *o) {
-  *s = (struct side){
-      .o = o, .loaded = {.o = o, .arena = p->loaded->arena, .budget = p->loaded->budget}};
-  const char *why = methods_read(&s->methods, o, &s->loaded, &s->search);
+  *s = (struct side){.o = o,
+                     .loaded = {.o = o,
+                                .config = config_resolve(o),
+                                .arena = p->loaded->arena,
+                                .budget = p->loaded->budget}};
+  const char *why = methods_read(&s->methods, &s->loaded.config, &s->loaded, &s->search);
   return s->methods.broken == NULL ? why : NULL; /* a broken rule shows as a difference */
 }
 
@@ -79,8 +82,8 @@ static bool same_order(const struct plan *p, const struct side *requested,
                        const struct search_order_options *b) {
   const struct search_order_options *a = &requested->search.order;
   return a->kind == b->kind && memcmp(a->parameter, b->parameter, sizeof a->parameter) == 0 &&
-         (a->measure == NULL || same_expression(requested->o->value[OPTION_ORDER].text,
-                                                p->o->value[OPTION_ORDER].text));
+         (a->measure == NULL ||
+          same_expression(requested->loaded.config.methods.order, p->config->methods.order));
 }
 
 /* An omitted parameter or size matches the saved one. */
@@ -90,7 +93,7 @@ static bool same_store(const struct side *requested, const struct side *saved) {
       b->parameter == 0 && b->kind->sized ? STORE_DEFAULT_BITS : b->parameter;
   return a->kind == b->kind && a->migrates == b->migrates &&
          (a->parameter == 0 || a->parameter == parameter) &&
-         (requested->o->value[OPTION_STORE].size == 0 || a->size == b->size) &&
+         (requested->loaded.config.methods.store_size == 0 || a->size == b->size) &&
          memcmp(&a->rebuild, &b->rebuild, sizeof a->rebuild) == 0;
 }
 
@@ -130,7 +133,7 @@ static uint64_t properties(const struct plan *p, const struct options *o) {
 static bool same_claim(const struct plan *p, const char *name) {
   const struct claim *claim =
       p->task[0].claim == TS_NONE ? NULL : &p->loaded->ts->shape->claim[p->task[0].claim];
-  if (options_has_value(p->o, OPTION_CLAIM, name))
+  if (config_lists(p->config->properties.claims, name))
     return true;
   if (strcmp(name, "none") == 0)
     return claim == NULL || claim->is_requested;
@@ -201,7 +204,7 @@ const char *resume_compare(struct checkpoint *file, const struct plan *p) {
                                              "--%s differs; leave it out to resume",
                                              options_entry(given->option)->name));
   }
-  if (why == NULL && *file->options != '\0' && !p->o->value[OPTION_QUIET].given) {
+  if (why == NULL && *file->options != '\0' && !p->config->output.is_quiet) {
     fputs("note: resuming with ", p->o->messages);
     fail_print_clean(p->o->messages, file->options);
     fputc('\n', p->o->messages);

@@ -56,11 +56,11 @@ uint64_t cluster_build(void) {
 
 /* The options for time, memory, the compiler and output may differ between ranks. */
 static uint64_t hash_options(const struct loaded *l) {
-  const struct option_value *v = l->o->value;
-  const char *file = v[OPTION_CHECKPOINT].text;
-  const uint64_t more[] = {v[OPTION_MAX_STATES].number, v[OPTION_MAX_VISITS].number,
+  const struct config *config = &l->config;
+  const char *file = config->output.checkpoint;
+  const uint64_t more[] = {config->limits.states, config->limits.visits,
                            file == NULL ? 0 : XXH3_64bits(file, strlen(file)),
-                           v[OPTION_RESUME].given};
+                           config->output.resume != NULL};
   const char *text = settings_text(l->o, l->arena);
   return XXH3_64bits_withSeed(text, strlen(text), XXH3_64bits(more, sizeof more));
 }

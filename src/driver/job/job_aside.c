@@ -59,7 +59,7 @@ bool job_prove_on_sets(struct job *job, struct attempt *a, struct symbolic_optio
   options.question = question;
   options.is_for_claims = true;
   options.fairness = a->search.fairness;
-  options.is_audited = !job->plan->o->value[OPTION_NO_AUDIT].given;
+  options.is_audited = job->plan->config->checks.audits;
   struct symbolic *s = symbolic_open(l->ts, &options, l->budget);
   if (s == NULL)
     return false;

@@ -47,17 +47,17 @@ static const unsigned relying[] = {
 
 static bool is_interpreted(const struct plan *plan, const struct attempt *a) {
   const struct loaded *l = a->variant->loaded;
-  return !plan->o->value[OPTION_NO_AUDIT].given && l->model != NULL && l->ts->stepper != NULL &&
+  return plan->config->checks.audits && l->model != NULL && l->ts->stepper != NULL &&
          l->ts->stepper->obstacle == NULL;
 }
 
 /* Sampling would slow a long unreduced search, so only a first one does it. */
 bool job_audits(const struct job *job, const struct attempt *a) {
-  const struct option_value *v = job->plan->o->value;
+  const struct config *config = job->plan->config;
   const struct loaded *l = job->plan->loaded;
-  if (v[OPTION_NO_AUDIT].given || loaded_runs_c(l))
+  if (!config->checks.audits || loaded_runs_c(l))
     return false;
-  if (a->role != ATTEMPT_ASIDE && (v[OPTION_CHECK].given || v[OPTION_SELF_CHECK].given))
+  if (a->role != ATTEMPT_ASIDE && (config->checks.named != 0 || config->checks.of_model))
     return l->checked != 0 && a->task->claim == TS_NONE;
   return attempt_assumptions(a) != 0 ||
          (a->stage == PLAN_FIRST && a->role == ATTEMPT_LEADING && is_interpreted(job->plan, a));
@@ -281,8 +281,7 @@ static void audit_search(struct job *job, struct attempt *a) {
                         a->system.quotient == NULL && !task_of(job, a).skips_commuting;
   if (is_plain)
     audit_plain(job, a, &result);
-  if (!is_plain && loaded_runs_c(job->plan->loaded) &&
-      !job->plan->o->value[OPTION_NO_AUDIT].given)
+  if (!is_plain && loaded_runs_c(job->plan->loaded) && job->plan->config->checks.audits)
     sum->missed++;
   if (is_plain ? result.failed == CHECK_NOTHING : !a->search.reduce.is_audited)
     return;
@@ -302,7 +301,7 @@ static void audit_search(struct job *job, struct attempt *a) {
 
 static bool job_audit(struct job *job, struct attempt *a) {
   job->audit.lacks_compiled |= a->result.verdict == SEARCH_VERIFIED &&
-                               !job->plan->o->value[OPTION_NO_AUDIT].given &&
+                               job->plan->config->checks.audits &&
                                loaded_is_interpreted(a->variant->loaded);
   if (a->variant->loaded->checked != 0 && a->result.samples != NULL)
     audit_checked(job, a);
@@ -323,8 +322,7 @@ static bool job_audit(struct job *job, struct attempt *a) {
 bool job_vouch(struct job *job, struct attempt *a) {
   const bool stands = job_audit(job, a);
   if (a->role != ATTEMPT_ASIDE)
-    TASKS_SET(&job->tasks, attempt_task(a), is_unaudited,
-              job->plan->o->value[OPTION_NO_AUDIT].given);
+    TASKS_SET(&job->tasks, attempt_task(a), is_unaudited, !job->plan->config->checks.audits);
   a->outcome.evidence = stands && !settings_distrust(&job->settings, a) ? GATE_AUDITED : 0u;
   return stands;
 }

@@ -2,7 +2,7 @@
  * first search, main search or probe. See job.h and state.h. */
 #include "driver/job/state.h"
 
-#include "driver/plan/scale.h"
+#include "driver/config/scale.h"
 
 #include "base/clean.h"
 #include "base/clock.h"
@@ -75,9 +75,9 @@ static bool show_progress(void *context, const struct search_stats *stats) {
 static void announce_error(void *context, const struct ts_shape *shape, uint32_t n_events) {
   struct job *job = context;
   const struct options *o = job->plan->o;
-  if (o->value[OPTION_QUIET].given || o->is_for_spin || job->plan->queries.n > 0 ||
+  if (job->plan->config->output.is_quiet || o->is_for_spin || job->plan->queries.n > 0 ||
       job->tasks.active->is_announced || job->plan->tests_guesses ||
-      o->value[OPTION_FULL_BUFFER].number == TS_FULL_MERGES)
+      job->plan->config->model.merges_values)
     return;
   job->tasks.active->is_announced = true;
   progress_end(&job->reporter.line);
@@ -119,18 +119,16 @@ static void choose_reductions(const struct job_task *task, struct attempt *a) {
  * keeps their contents instead. */
 static struct disk disk_of(const struct plan *plan) {
   enum { DISK_BUDGETS = 10 }; /* the default of --disk, in memory budgets */
-  const struct options *o = plan->o;
-  const struct option_value *size = &o->value[OPTION_DISK],
-                            *named = &o->value[OPTION_DISK_FOLDER];
-  const char *folder = named->given ? named->text : disk_default_folder();
+  const struct config_limits *limits = &plan->config->limits;
+  const char *folder =
+      limits->disk_folder != NULL ? limits->disk_folder : disk_default_folder();
   const uint64_t memory =
       plan->cluster != NULL ? plan->cluster->memory : budget_limit(plan->loaded->budget);
-  if (o->is_for_spin || (size->given && size->number == 0))
+  if (plan->o->is_for_spin || (limits->names_disk && limits->disk == 0))
     return (struct disk){0};
   if (system_is_in_memory(folder))
     return (struct disk){.is_in_memory = true};
-  return (struct disk){
-      .folder = folder, .limit = size->given ? size->number : 0, .cap = DISK_BUDGETS * memory};
+  return (struct disk){.folder = folder, .limit = limits->disk, .cap = DISK_BUDGETS * memory};
 }
 
 static void note_sorted(void *context, const struct search_options *search, uint64_t states) {
@@ -139,7 +137,7 @@ static void note_sorted(void *context, const struct search_options *search, uint
   struct disk disk = search->disk;
   const bool has_files = disk_probe(&disk);
   job->costs.has_freed_memory = has_files;
-  if (o->value[OPTION_QUIET].given)
+  if (job->plan->config->output.is_quiet)
     return;
   progress_end(&job->reporter.line);
   fprintf(o->messages,
@@ -178,7 +176,7 @@ static struct profile *profile_of(const struct plan *plan, const struct job_requ
   struct profile **profile = has_own ? &a->descent.profile : &a->variant->profile;
   if (*profile == NULL && !plan->o->is_for_spin)
     *profile = profile_open(a->variant->loaded->ts->shape, plan->loaded->budget,
-                            plan->o->value[OPTION_PROFILE].given);
+                            plan->config->output.has_profile);
   return *profile;
 }
 
@@ -209,8 +207,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
   if (job->settings.needs_full_store)
     search->store.kind = store_by_name("full");
   search->store.skips_tree = job->settings.skips_tree;
-  search->store.migrate_after = plan->o->value[OPTION_MOVE_AFTER].number;
-  search->seed = plan->o->value[OPTION_SEED].number;
+  search->store.migrate_after = plan->config->methods.move_after;
+  search->seed = plan->config->methods.seed;
   search->store.scale = switches()->scale;
   search->profile = profile_of(plan, request, a);
   if (!loaded_runs_c(a->variant->loaded) && a->variant->loaded->ts->stateful == NULL)

@@ -35,7 +35,7 @@ static void publish(struct job *job, struct attempt *a) {
   const struct plan *plan = job->plan;
   const char *suffix = plan->mode.test_suffix;
   const bool writes = suffix != NULL ? !expect_violation(plan, a->task)
-                                     : job->writes_trail || plan->o->value[OPTION_TRAIL].given;
+                                     : job->writes_trail || plan->config->output.trail != NULL;
   const uint32_t number = attempt_task(a) + 1;
   if (!plan->o->is_for_spin && judge_is_of_system(a->outcome.system, &a->result.error))
     claim_end_blame(a->system.base, &a->result.error, a->n_merged > 0, plan->loaded->budget);
@@ -129,7 +129,7 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
   }
   tasks_keep(&job->tasks, a, is_decisive);
   if (is_decisive && a->outcome.verdict == OUTCOME_VIOLATED &&
-      job->plan->o->value[OPTION_FAIL_FAST].given)
+      job->plan->config->limits.fails_fast)
     stop_end_early(&job->stop, SEARCH_FAILED_FAST);
   if (job->tasks.violation != NULL &&
       a->outcome.verdict != OUTCOME_VIOLATED) /* it will not be shown */
@@ -154,7 +154,7 @@ static void settle_errors(struct job *job) {
 /* The first witness takes the name that --trail gives, unless a counterexample has. */
 static void write_witnesses(struct job *job) {
   const struct plan *plan = job->plan;
-  const bool is_named = plan->o->value[OPTION_TRAIL].given;
+  const bool is_named = plan->config->output.trail != NULL;
   bool takes_name = is_named && job->tasks.violation == NULL;
   for (uint32_t i = 0, number = 0; i < plan->n_tasks; i++) {
     struct attempt *a = tasks_for_report(&job->tasks, i);

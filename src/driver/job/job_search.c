@@ -2,10 +2,10 @@
 #include "driver/job/state.h"
 
 #include "driver/attempt/widen.h"
+#include "driver/config/scale.h"
 #include "driver/job/restart.h"
 #include "driver/job/shared_results.h"
 #include "driver/job/sharing.h"
-#include "driver/plan/scale.h"
 #include "driver/plan/threads.h"
 
 #include "base/bits.h"

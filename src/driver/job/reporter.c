@@ -12,11 +12,11 @@ static const double UPDATE_SECONDS = 0.1;
 static const double ANNOUNCE_SECONDS = 2;
 
 FILE *reporter_log_for(const struct options *o, const struct progress_client *client) {
+  const struct config_output output = config_resolve(o).output;
   const bool is_for_people = o->messages == stderr && client->progress == NULL &&
                              !o->is_for_spin && !SYSTEM_IS_BROWSER &&
-                             o->value[OPTION_DIAGNOSTICS].number == OPTIONS_DIAGNOSTICS_TEXT;
-  return is_for_people && client->terminal == NULL && !o->value[OPTION_QUIET].given ? stderr
-                                                                                    : NULL;
+                             output.diagnostics == OPTIONS_DIAGNOSTICS_TEXT;
+  return is_for_people && client->terminal == NULL && !output.is_quiet ? stderr : NULL;
 }
 
 static void count_properties(const struct job_tasks *tasks, struct progress_job *all) {

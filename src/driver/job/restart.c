@@ -229,7 +229,7 @@ static void change_threads(struct job *job, const struct attempt *a) {
   tasks_set_partitions(&job->tasks, attempt_task(a), slow > 0 ? 0 : count_lanes(job->plan));
   if (slow == 0)
     TASKS_SET(&job->tasks, attempt_task(a), patience, a->result.work);
-  else if (!job->plan->is_automatic && !o->value[OPTION_QUIET].given) {
+  else if (!job->plan->is_automatic && !job->plan->config->output.is_quiet) {
     progress_end(&job->reporter.line);
     fprintf(o->messages, "note: searching again on one thread: %u made poor progress\n", slow);
   }
@@ -237,14 +237,14 @@ static void change_threads(struct job *job, const struct attempt *a) {
 
 static void note_restart(struct job *job, const char *how) {
   progress_end(&job->reporter.line);
-  if (!job->plan->o->value[OPTION_QUIET].given)
+  if (!job->plan->config->output.is_quiet)
     fprintf(job->plan->o->messages, "note: searching again %s\n", how);
 }
 
 static void stop_merging(struct job *job, const struct attempt *a) {
   const struct options *o = job->plan->o;
   job->settings.is_unmerged = true;
-  if (!o->value[OPTION_QUIET].given)
+  if (!job->plan->config->output.is_quiet)
     fprintf(o->messages, "note: searching again without statement merging: %s\n",
             why_unmerged(a));
 }

@@ -43,7 +43,7 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   a->search.limit = carrier->search.limit;
   a->outcome.evidence = carrier->outcome.evidence;
   a->outcome.order = carrier->outcome.order;
-  TASKS_SET(&job->tasks, task, is_unaudited, job->plan->o->value[OPTION_NO_AUDIT].given);
+  TASKS_SET(&job->tasks, task, is_unaudited, !job->plan->config->checks.audits);
   TASKS_SET(&job->tasks, task, is_shared, is_decisive && a->result.limit == SEARCH_NO_LIMIT);
   job_keep(job, a, is_decisive);
 }

@@ -27,10 +27,10 @@
  * search in one of its pauses. */
 static bool is_allowed(const struct plan *p) {
   const bool is_wanted =
-      p->o->value[OPTION_REDUCE].given ? p->search.reduce.automatic : p->is_automatic;
+      p->config->methods.reductions.is_given ? p->search.reduce.automatic : p->is_automatic;
   return is_wanted && p->n_tasks > 1 && loaded_is_compiled(p->loaded) &&
-         !p->loaded->how.legacy.is_basic && !options_keep_going(p->o) &&
-         !p->o->value[OPTION_NO_PARENTS].given && plan_allows_nesting(p) &&
+         !p->loaded->how.legacy.is_basic && !p->config->limits.keeps_going &&
+         !p->config->methods.no_parents && plan_allows_nesting(p) &&
          p->loaded->ts->memory == NULL;
 }
 

@@ -7,9 +7,9 @@
 #ifndef CAIRN_DRIVER_JOB_TASKS_H
 #define CAIRN_DRIVER_JOB_TASKS_H
 
+#include "driver/config/scale.h"
 #include "driver/job/settings.h"
 #include "driver/job/stop.h"
-#include "driver/plan/scale.h"
 #include "driver/plan/stages.h"
 
 enum job_account {
@@ -89,7 +89,7 @@ static inline const struct job_task *tasks_of(const struct job_tasks *tasks,
 static inline uint64_t tasks_first_states(const struct job_tasks *tasks,
                                           const struct job_effort *e) {
   return e->first_states > 0 || e->first == 0 ? e->first_states
-                                              : scale_first_states(tasks->plan->o);
+                                              : tasks->plan->config->plan.first_states;
 }
 
 /* Chooses each task's partitions and, under the automatic plan, its reductions. */

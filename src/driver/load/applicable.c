@@ -58,10 +58,10 @@ static void check_unused(const struct loaded *l) {
   if (lacks_c && l->how.n_links > 0)
     fputs("warning: --link has no effect: there is no embedded C in the model\n",
           l->o->messages);
-  if (lacks_c && l->o->value[OPTION_ALLOW_C].given && (l->language->supports & LANGUAGE_SPIN))
+  if (lacks_c && l->config.model.allows_c && (l->language->supports & LANGUAGE_SPIN))
     fputs("warning: --allow-c has no effect: there is no embedded C in the model\n",
           l->o->messages);
-  if (net != NULL && net->net->unmodelled == NULL && l->o->value[OPTION_UNDERLYING_NET].given)
+  if (net != NULL && net->net->unmodelled == NULL && l->config.nets.checks_underlying)
     fputs("warning: --underlying-net has no effect: Cairn models all of this net\n",
           l->o->messages);
 }
@@ -88,7 +88,7 @@ static void warn_excluded(const struct loaded *l, uint32_t features, unsigned am
 /* Why the model's embedded C rules out the requested checkpoint, or NULL. */
 static const char *check_checkpoint(const struct loaded *l) {
   const struct ir_embedded *c = l->model == NULL ? NULL : l->model->embedded;
-  const bool saves = l->o->value[OPTION_CHECKPOINT].given || l->o->value[OPTION_RESUME].given;
+  const bool saves = l->config.output.checkpoint != NULL || l->config.output.resume != NULL;
   if (saves && c != NULL && (c->uses & IR_PUTRAIL))
     return "models that call putrail() cannot be searched with --checkpoint and --resume: a "
            "checkpoint does not save the number of the next trail";
@@ -131,15 +131,16 @@ const char *applicable_to_language(struct loaded *l) {
 }
 
 static const char *check_fairness(const struct loaded *l) {
-  const struct option_value *v = l->o->value;
+  const struct config *config = &l->config;
   if (l->model == NULL || l->model->first_fairness.source == NULL ||
-      !(v[OPTION_FAIRNESS].given || v[OPTION_UNFAIR].given))
+      !(config->properties.names_fairness || config->properties.exempt.is_given))
     return NULL;
   const struct ts_position at = ir_position(l->model->first_fairness);
   return arena_printf(l->arena,
                       "the model states its own fairness (%s:%u): leave out --%s, and mark "
                       "its proctypes or options instead",
-                      at.file, at.line, v[OPTION_FAIRNESS].given ? "fairness" : "unfair");
+                      at.file, at.line,
+                      config->properties.names_fairness ? "fairness" : "unfair");
 }
 
 const char *applicable_to_model(struct loaded *l) {

@@ -2,6 +2,7 @@
 #include "driver/load/buffers.h"
 
 #include "base/bits.h"
+#include "base/capture.h"
 #include "base/source.h"
 #include "ts/weak.h"
 
@@ -100,6 +101,7 @@ struct buffers_options {
   char bound[32];
   struct given_file *file; /* the array, the names and the texts are from malloc() */
   uint32_t n_files;
+  struct capture discarded;
   struct option_given given[];
 };
 
@@ -107,6 +109,10 @@ enum { ADDED_OPTIONS = 3 };
 
 struct options *buffers_options_get(struct buffers_options *b) {
   return &b->options;
+}
+
+FILE *buffers_options_discard(struct buffers_options *b) {
+  return b->discarded.out;
 }
 
 void buffers_options_close(struct buffers_options *b) {
@@ -117,6 +123,7 @@ void buffers_options_close(struct buffers_options *b) {
     free((void *)(uintptr_t)b->file[i].text);
   }
   free(b->file);
+  capture_free(&b->discarded);
   free(b);
 }
 
@@ -141,7 +148,7 @@ static bool copy_inputs(struct buffers_options *b, struct arena *inputs) {
   return true;
 }
 
-static void make_plain(struct options *o) {
+static void make_plain(struct options *o, FILE *messages) {
   static const enum option omitted[] = {
       OPTION_MEMORY_MODEL, OPTION_TRAIL,      OPTION_CHECKPOINT, OPTION_MPI,
       OPTION_EXPECT,       OPTION_KEEP_GOING, OPTION_MAX_ERRORS, OPTION_ALL_TRAILS,
@@ -149,6 +156,7 @@ static void make_plain(struct options *o) {
   for (uint32_t i = 0; i < COUNT_OF(omitted); i++)
     options_remove(o, omitted[i]);
   options_add(o, "--fail-fast");
+  o->messages = messages;
   o->value[OPTION_WARN].number |= OPTIONS_WARN_NO_VACUITY;
 }
 
@@ -199,12 +207,13 @@ static void make_pass(struct buffers_options *b, struct buffers_pass pass) {
 struct buffers_options *buffers_options_open(const struct options *o, struct buffers_pass pass,
                                              struct arena *inputs) {
   struct buffers_options *b = copy_options(o);
-  if (b == NULL || (inputs != NULL && !copy_inputs(b, inputs))) {
+  if (b == NULL || (inputs != NULL && !copy_inputs(b, inputs)) ||
+      !capture_open(&b->discarded)) {
     buffers_options_close(b);
     return NULL;
   }
   if (pass.bound == 0)
-    make_plain(&b->options);
+    make_plain(&b->options, b->discarded.out);
   else
     make_pass(b, pass);
   return b;

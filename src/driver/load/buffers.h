@@ -43,13 +43,15 @@ struct buffers_pass buffers_next(const struct options *, struct buffers_pass,
 struct buffers_options;
 
 /* The options of a pass. Without a pass, they are those of a quick check without weak memory,
- * which writes no file. `inputs` has the files that an earlier pass has read, which are copied,
- * or is NULL. NULL if memory ran out. */
+ * which writes no file and no message. `inputs` has the files that an earlier pass has read,
+ * which are copied, or is NULL. NULL if memory ran out. */
 struct buffers_options *buffers_options_open(const struct options *, struct buffers_pass,
                                              struct arena *inputs);
 /* The user's options, from those of a resumed pass. NULL if memory ran out. */
 struct buffers_options *buffers_options_restore(const struct options *, unsigned chosen);
 struct options *buffers_options_get(struct buffers_options *);
+/* A stream for the messages of a pass that are not to be shown. */
+FILE *buffers_options_discard(struct buffers_options *);
 void buffers_options_close(struct buffers_options *); /* accepts NULL */
 
 #endif

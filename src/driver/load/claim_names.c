@@ -6,9 +6,9 @@
 
 #include <string.h>
 
-bool claim_names_given(const struct options *o, const struct claim *claim) {
-  return options_has_value(o, OPTION_CLAIM, claim->name) ||
-         (claim->alias != NULL && options_has_value(o, OPTION_CLAIM, claim->alias));
+bool claim_names_given(struct config_list names, const struct claim *claim) {
+  return config_lists(names, claim->name) ||
+         (claim->alias != NULL && config_lists(names, claim->alias));
 }
 
 bool claim_names_has(const struct ir_model *model, const char *name) {
@@ -47,15 +47,15 @@ static const char *known_names(struct arena *arena, const struct ts_shape *shape
 }
 
 const char *claim_names_unknown(struct arena *arena, const struct ts_shape *shape,
-                                const struct options *o) {
+                                struct config_list names) {
   uint32_t cursor = 0;
-  for (const char *text; (text = options_next(o, OPTION_CLAIM, &cursor)) != NULL;) {
+  for (const char *text; (text = config_next(names, &cursor)) != NULL;) {
     if (strcmp(text, "none") == 0 || has_claim(shape, text))
       continue;
-    const char *names = known_names(arena, shape);
+    const char *known = known_names(arena, shape);
     return arena_printf(
         arena, "the model has no claim '%.200s'%s%.600s", text,
-        *names == '\0' ? ", nor any other: use --ltl to check a formula" : ": it has ", names);
+        *known == '\0' ? ", nor any other: use --ltl to check a formula" : ": it has ", known);
   }
   return NULL;
 }

@@ -2,7 +2,7 @@
 #ifndef CAIRN_DRIVER_LOAD_CLAIM_NAMES_H
 #define CAIRN_DRIVER_LOAD_CLAIM_NAMES_H
 
-#include "options/options.h"
+#include "driver/config/config.h"
 
 #include "base/arena.h"
 #include "ts/ts.h"
@@ -10,10 +10,10 @@
 /* NULL if all names exist. Otherwise a message that names the unknown claim and lists the known
  * ones. */
 const char *claim_names_unknown(struct arena *, const struct ts_shape *,
-                                const struct options *);
+                                struct config_list names);
 
 /* Whether --claim selects the claim, by its name or its alias. */
-bool claim_names_given(const struct options *, const struct claim *);
+bool claim_names_given(struct config_list names, const struct claim *);
 
 struct ir_model;
 /* True if the model's source has a claim of this name, selected or not. */

@@ -19,8 +19,9 @@ static struct ir_process *find_template(const struct ir_model *m, const char *na
 }
 
 void exempt_mark(const struct loaded *l) {
-  for (uint32_t i = 0; i < l->n_exempt; i++) {
-    struct ir_process *p = find_template(l->model, l->exempt[i]);
+  uint32_t cursor = 0;
+  for (const char *name; (name = config_next(l->config.properties.exempt, &cursor)) != NULL;) {
+    struct ir_process *p = find_template(l->model, name);
     if (p != NULL)
       p->is_exempt = true;
   }
@@ -40,10 +41,11 @@ static const char *known_names(const struct loaded *l) {
 }
 
 const char *exempt_unknown(const struct loaded *l) {
-  for (uint32_t i = 0; i < l->n_exempt; i++)
-    if (find_template(l->model, l->exempt[i]) == NULL)
+  uint32_t cursor = 0;
+  for (const char *name; (name = config_next(l->config.properties.exempt, &cursor)) != NULL;)
+    if (find_template(l->model, name) == NULL)
       return arena_printf(
           l->arena, "the model has no %s '%.80s'; each --unfair takes one of %s",
-          l->model->has_instances ? "proctype" : "process", l->exempt[i], known_names(l));
+          l->model->has_instances ? "proctype" : "process", name, known_names(l));
   return NULL;
 }

@@ -3,7 +3,7 @@
 #ifndef CAIRN_DRIVER_LOAD_LOADED_H
 #define CAIRN_DRIVER_LOAD_LOADED_H
 
-#include "options/options.h"
+#include "driver/config/config.h"
 
 #include "base/diag.h"
 #include "ir/weak/weak.h"
@@ -11,12 +11,10 @@
 #include "native/native.h"
 #include "net/model.h"
 
-/* The stores in a buffer of weak memory, unless --buffer is given. */
-#define LOADED_BUFFER 4u
-
 struct loaded {
   const char *path;
-  const struct options *o;
+  const struct options *o; /* the command as words, and the stream for messages */
+  struct config config;
   bool color; /* messages on standard error are coloured */
   struct budget *budget;
   struct arena *arena;
@@ -26,8 +24,6 @@ struct loaded {
   struct language_options how; /* options for the front end */
   const char *measure[16];     /* expressions to evaluate; set before loaded_parse() */
   uint32_t n_measures;
-  const char *const *exempt; /* the names given with --unfair */
-  uint32_t n_exempt;
   struct weak_options weak;
   struct ir_model *model; /* NULL if the language builds its own transition system */
   atomic_bool *holds_cc;  /* as in struct native_options; all variants share it */
@@ -79,7 +75,7 @@ static inline bool loaded_runs_c(const struct loaded *l) {
  * those that `auto` chooses where errors are counted, except for `cairn spin`. */
 static inline bool loaded_keeps_basic(const struct loaded *l) {
   return l->how.legacy.is_basic ||
-         (options_keep_going(l->o) && l->named == 0 && !l->o->is_for_spin);
+         (l->config.limits.keeps_going && l->named == 0 && !l->o->is_for_spin);
 }
 
 #endif

@@ -5,6 +5,7 @@
  */
 #include "driver/load/loader.h"
 
+#include "driver/config/front_end.h"
 #include "driver/load/applicable.h"
 #include "driver/load/claim_names.h"
 #include "driver/load/exempt.h"
@@ -16,7 +17,6 @@
 #include "base/machine.h"
 #include "base/phase.h"
 #include "base/system/system.h"
-#include "base/terminal.h"
 #include "lang/pnml/dialects.h"
 #include "native/starts.h"
 #include "net/decide/slice.h"
@@ -45,7 +45,7 @@ static bool open_all(struct loaded *l, const char *const *invariant, uint32_t n)
     expression[i].source = source_make(l->arena, i < n ? "--invariant" : "expression", text,
                                        (uint32_t)strlen(text));
   }
-  if (l->process_slots > 0 && !l->o->value[OPTION_TOKEN_BITS].given && l->how.token_bits == 8)
+  if (l->process_slots > 0 && !l->config.nets.has_fixed_bits && l->how.token_bits == 8)
     l->how.widened = l->process_slots > 16 ? 32 : 16;
   l->ts = l->language->open(l->arena, l->diag, l->source, &l->how, expression, all);
   return l->ts != NULL;
@@ -112,7 +112,7 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
     l->model->hash = hash_included(l, l->model->hash);
     l->model->legacy = l->how.legacy;
     exempt_mark(l);
-    if (loaded_implies_acceptance(l->o) && !has_acceptance(l->model))
+    if (l->config.properties.implies_acceptance && !has_acceptance(l->model))
       l->how.acceptance = false; /* so that trails do not record it */
   }
   for (uint32_t i = 0; fine && i < n; i++) {
@@ -139,21 +139,13 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
 /* ---- loading ---- */
 
 void loaded_print_diag(const struct loaded *l, const struct diag *diag) {
-  const uint64_t how = l->o->value[OPTION_DIAGNOSTICS].number;
+  const enum options_diagnostics how = l->config.output.diagnostics;
   if (how == OPTIONS_DIAGNOSTICS_GCC)
     diag_print_lines(diag, l->o->messages);
   else if (how == OPTIONS_DIAGNOSTICS_JSON)
     diagnostics_print(diag, l->o->messages);
   else
     diag_print(diag, l->o->messages, l->color);
-}
-
-bool loaded_color(const struct options *o, FILE *stream) {
-  if (o->value[OPTION_COLOR].number != OPTIONS_COLOR_AUTO)
-    return o->value[OPTION_COLOR].number == OPTIONS_COLOR_ALWAYS;
-  const char *none = getenv("NO_COLOR"), *term = getenv("TERM");
-  return terminal_is(stream) && (none == NULL || *none == '\0') && term != NULL &&
-         strcmp(term, "dumb") != 0;
 }
 
 bool loaded_fail(struct loaded *l, int status, const char *format, ...) {
@@ -207,12 +199,11 @@ static bool check_memory(struct loaded *l, uint64_t wanted) {
 
 /* Fails if --memory is too small for any model. */
 static bool open_budget(struct loaded *l) {
-  const struct option_value *memory = &l->o->value[OPTION_MEMORY];
-  l->budget = budget_open(memory->number);
+  l->budget = budget_open(l->config.limits.memory);
   if (l->budget == NULL)
     return loaded_exhausted(l);
   const uint64_t own = budget_used_all(l->budget), limit = budget_limit(l->budget);
-  return !memory->given || own + LOADED_MIN_BYTES <= limit ||
+  return !l->config.limits.names_memory || own + LOADED_MIN_BYTES <= limit ||
          loaded_fail(
              l, EXIT_INCONCLUSIVE,
              "--memory %s is too small: the program itself needs %s; give at least %lluM",
@@ -220,143 +211,14 @@ static bool open_budget(struct loaded *l) {
              (unsigned long long)((own + LOADED_MIN_BYTES) >> 20) + 2);
 }
 
-/* All *n values that were given for an option. */
-static const char **texts(struct loaded *l, const struct options *o, enum option option,
-                          uint32_t *n) {
-  const char **list = ARENA_ARRAY(l->arena, o->n_given + 1, const char *);
-  uint32_t cursor = 0;
-  *n = 0;
-  for (const char *text; (text = options_next(o, option, &cursor)) != NULL;)
-    list[(*n)++] = text;
-  return list;
-}
-
-/* The items of all values, which are lists with commas. */
-static struct weak_words words_of(struct loaded *l, const struct options *o,
-                                  enum option option) {
-  struct {
-    const char **at;
-    uint32_t n, capacity;
-  } words = {0};
-  uint32_t cursor = 0;
-  for (const char *text; (text = options_next(o, option, &cursor)) != NULL;)
-    for (bool has_more = true; has_more; text += strcspn(text, ",") + 1) {
-      *ARENA_PUSH(l->arena, &words) = arena_text(l->arena, text, strcspn(text, ","));
-      has_more = strchr(text, ',') != NULL;
-    }
-  return (struct weak_words){words.at, words.n};
-}
-
-/* The check of a mutant never has --mutant, whose text carries its marks instead. */
-static struct weak_options weak_options_of(struct loaded *l, const struct options *o) {
-  const struct option_value *v = o->value;
-  return (struct weak_options){
-      .model = (enum ts_memory_model)v[OPTION_MEMORY_MODEL].number,
-      .bound = v[OPTION_BUFFER].given ? (uint32_t)v[OPTION_BUFFER].number : LOADED_BUFFER,
-      .when_full = (enum ts_full_buffer)v[OPTION_FULL_BUFFER].number,
-      .reading = (enum ts_reading)v[OPTION_READING].number,
-      .locked = words_of(l, o, OPTION_LOCKED),
-      .barrier = words_of(l, o, OPTION_BARRIER),
-      .role = {[TS_DELAYED] = words_of(l, o, OPTION_DELAYED),
-               [TS_GHOST] = words_of(l, o, OPTION_GHOST),
-               [TS_STRONG] = words_of(l, o, OPTION_STRONG)},
-      .inherited = v[OPTION_MUTANT].given ? NULL : v[OPTION_MUTANT].text,
-      .fence = words_of(l, o, OPTION_FENCE),
-      .no_fence = words_of(l, o, OPTION_NO_FENCE)};
-}
-
-static enum native_compiler compiler_of(const struct options *o) {
-  static const enum native_compiler compiler[] = {[OPTIONS_TCC] = NATIVE_TCC,
-                                                  [OPTIONS_CC] = NATIVE_CC,
-                                                  [OPTIONS_AUTO] = NATIVE_AUTO,
-                                                  [OPTIONS_NO_COMPILER] = NATIVE_NONE};
-  return compiler[o->value[OPTION_COMPILER].number];
-}
-
-size_t loaded_single_size(const char *text) {
-  const size_t name = strcspn(text, "=") + 1;
-  size_t length = 0;
-  while (text[length] != '\0' && text[length] != ',' && strncmp(text + length, "..", 2) != 0)
-    length++;
-  const char *at = text + length;
-  while (name < length && (*at == ',' || strncmp(at, "..", 2) == 0)) {
-    at += *at == ',' ? 1 : 2;
-    if (strncmp(at, text + name, length - name) != 0)
-      return 0;
-    at += length - name;
-  }
-  return *at == '\0' ? length : 0;
-}
-
-bool loaded_is_manual(const struct options *o) {
-  static const enum option manual[] = {
-      OPTION_ORDER,      OPTION_STORE,        OPTION_REDUCE,     OPTION_FORGET,
-      OPTION_CYCLES,     OPTION_ACTION_ORDER, OPTION_PROGRESS,   OPTION_NO_PARENTS,
-      OPTION_MOVE_AFTER, OPTION_RUNS,         OPTION_KEEP_GOING, OPTION_MAX_STATES,
-      OPTION_MAX_DEPTH,  OPTION_MAX_VISITS,   OPTION_CHECK,      OPTION_SELF_CHECK,
-      OPTION_MAX_ERRORS, OPTION_ALL_TRAILS};
-  return o->value[OPTION_PLAN].given ? o->value[OPTION_PLAN].number != OPTIONS_PLAN_AUTO
-                                     : options_any_given(o, manual, COUNT_OF(manual));
-}
-
-static bool excludes_claims(const struct options *o) {
-  const struct option_value *property = &o->value[OPTION_PROPERTY];
-  return o->command == COMMAND_CHECK && property->given &&
-         !(property->number & OPTIONS_ACCEPTANCE);
-}
-
-/* Claims that --property leaves unchecked would only hinder the reductions. They stay where the
- * states must be those of a checkpoint, of Spin, or of an unreduced search. */
-static bool may_skip_claims(const struct options *o) {
-  static const enum option keeps[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_SPIN};
-  const struct option_value *v = o->value;
-  return excludes_claims(o) && !o->is_for_spin &&
-         !options_any_given(o, keeps, COUNT_OF(keeps)) &&
-         (v[OPTION_REDUCE].given || !loaded_is_manual(o));
-}
-
-bool loaded_implies_acceptance(const struct options *o) {
-  return o->command == COMMAND_CHECK && !o->is_for_spin && !o->value[OPTION_PROPERTY].given &&
-         !o->value[OPTION_CLAIM].given;
+static void read_front_end(struct loaded *l, const struct options *o) {
+  l->weak = front_end_weak(o, l->arena);
+  front_end_language(o, &l->config, l->arena, &l->how);
 }
 
 void loaded_read_options(struct loaded *l, const struct options *o) {
-  const struct option_value *v = o->value;
-  const char **define = texts(l, o, OPTION_DEFINE, &l->how.n_defines);
-  uint32_t cursor = 0;
-  l->how.n_fixed = 0;
-  for (const char *text; (text = options_next(o, OPTION_VARY, &cursor)) != NULL;
-       l->how.n_fixed++)
-    define[l->how.n_defines++] = loaded_single_size(text) > 0
-                                     ? arena_text(l->arena, text, loaded_single_size(text))
-                                     : text;
-  l->how.define = define;
-  l->how.goal = texts(l, o, OPTION_REACHABLE, &l->how.n_goals);
-  l->how.include = texts(l, o, OPTION_INCLUDE, &l->how.n_includes);
-  l->how.claim_file = texts(l, o, OPTION_CLAIM_FILE, &l->how.n_claim_files);
-  l->how.link = texts(l, o, OPTION_LINK, &l->how.n_links);
-  l->how.ignores_assertions = v[OPTION_NO_ASSERTIONS].given;
-  l->how.ignores_xr_xs = v[OPTION_NO_XR_XS].given;
-  l->how.claim = texts(l, o, OPTION_CLAIM, &l->how.n_claims);
-  l->exempt = texts(l, o, OPTION_UNFAIR, &l->n_exempt);
-  l->weak = weak_options_of(l, o);
-  l->how.omits_claims = excludes_claims(o) && l->how.n_claims == 0;
-  l->how.skips_claims = may_skip_claims(o);
-  l->how.formula = texts(l, o, OPTION_LTL, &l->how.n_formulas);
-  l->how.premises = l->weak.model == TS_SC ? PREMISES_AS_PAIRS : PREMISES_TRANSLATED;
-  l->how.acceptance =
-      (v[OPTION_PROPERTY].number & OPTIONS_ACCEPTANCE) != 0 || loaded_implies_acceptance(o);
-  l->how.progress = (v[OPTION_PROPERTY].number & OPTIONS_PROGRESS) != 0;
-  l->how.sends_may_lose = v[OPTION_SEND_FULL].number == OPTIONS_LOSE;
-  l->how.token_bits = 8u << v[OPTION_TOKEN_BITS].number; /* 8, 16, 32 in this order */
-  l->how.end_needs_empty = v[OPTION_END_QUEUES].number == OPTIONS_EMPTY;
-  l->how.allow_c = v[OPTION_ALLOW_C].given || o->is_for_spin;
-  l->how.is_tolerant = o->is_for_spin || o->is_mutant;
-  l->how.as_spin = v[OPTION_SPIN].given;
-  l->how.is_plain = o->is_for_spin;
-  l->how.compiler = compiler_of(o);
-  l->how.no_remarks = (v[OPTION_WARN].number & OPTIONS_WARN_NO_SPIN) != 0;
-  l->how.no_suspects = (v[OPTION_WARN].number & OPTIONS_WARN_NO_SUSPECT) != 0;
+  l->config = config_resolve(o);
+  read_front_end(l, o);
 }
 
 /* Registers the in-memory files of the options. source_read() prefers a source in an outer
@@ -383,10 +245,14 @@ static bool check_folder(struct loaded *l, const char *folder) {
 }
 
 bool loaded_start(struct loaded *l, const struct options *o) {
-  *l = (struct loaded){.path = o->operand[0], .o = o, .color = loaded_color(o, o->messages)};
-  if (o->value[OPTION_DISK_FOLDER].given && !check_folder(l, o->value[OPTION_DISK_FOLDER].text))
+  *l = (struct loaded){.path = o->operand[0],
+                       .o = o,
+                       .config = config_resolve(o),
+                       .color = config_color(o, o->messages)};
+  const struct config_limits *limits = &l->config.limits;
+  if (limits->disk_folder != NULL && !check_folder(l, limits->disk_folder))
     return false;
-  if (o->value[OPTION_MEMORY].given && !check_memory(l, o->value[OPTION_MEMORY].number))
+  if (limits->names_memory && !check_memory(l, limits->memory))
     return false;
   if (!open_budget(l))
     return false;
@@ -402,7 +268,7 @@ bool loaded_start(struct loaded *l, const struct options *o) {
     register_files(l);
   l->diag = diag_open(l->arena);
   l->holds_cc = ARENA_NEW(l->arena, atomic_bool);
-  loaded_read_options(l, o);
+  read_front_end(l, o);
   arena_guard(l->arena, NULL);
   return true;
 }
@@ -564,22 +430,22 @@ uint64_t loaded_hash(const struct loaded *l) {
 
 /* The automatic plan leaves a model without reductions after its first search, which is over
  * before the system's compiler could help. */
-static double cc_delay_of(const struct loaded *l, const struct options *o) {
+static double cc_delay_of(const struct loaded *l) {
   const bool is_first = l->model->has_instances && !l->wants_control &&
-                        !(l->reductions & REDUCE_DEAD) && !loaded_is_manual(o) &&
+                        !(l->reductions & REDUCE_DEAD) && !l->config.plan.is_manual &&
                         !ir_excludes(l->model, REDUCE_DEAD);
   return is_first ? 3 : 0.2;
 }
 
 /* Under --compiler auto, the system's compiler starts after cc_delay seconds. */
-bool loaded_compile(struct loaded *l, const struct options *o, bool report_truncation) {
+bool loaded_compile(struct loaded *l, bool report_truncation) {
   if (!loaded_is_compiled(l))
     return true;
   double begin = clock_now();
-  struct native_options options = {.compiler = compiler_of(o),
+  struct native_options options = {.compiler = l->config.model.compiler,
                                    .is_brief = l->is_brief,
-                                   .is_self_checked = o->value[OPTION_SELF_CHECK].given,
-                                   .cc_delay = cc_delay_of(l, o),
+                                   .is_self_checked = l->config.checks.of_model,
+                                   .cc_delay = cc_delay_of(l),
                                    .holds_cc = l->holds_cc,
                                    .process_slots = l->process_slots,
                                    .reserve_slots = l->reserve_slots,
@@ -608,7 +474,7 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   l->model->reductions =
       l->reductions & ~(l->how.legacy.lacks_symmetry ? (unsigned)REDUCE_SYMMETRY : 0u);
   l->model->shares_searches = l->shares_searches;
-  l->model->is_distributed = l->o->value[OPTION_MPI].given;
+  l->model->is_distributed = l->config.cores.uses_ranks;
   l->model->merging = l->model->assumes_fairness ? TS_MERGE_FAIR : l->merging;
   l->model->checked = l->checked;
   l->native = native_open(l->model, &options, l->budget, &failure);
@@ -627,10 +493,10 @@ bool loaded_compile(struct loaded *l, const struct options *o, bool report_trunc
   return true;
 }
 
-bool loaded_recompile(struct loaded *l, const struct options *o, bool report_truncation) {
+bool loaded_recompile(struct loaded *l, bool report_truncation) {
   native_close(l->native);
   l->native = NULL;
-  return loaded_compile(l, o, report_truncation);
+  return loaded_compile(l, report_truncation);
 }
 
 void loaded_close(struct loaded *l) {
@@ -643,18 +509,18 @@ void loaded_close(struct loaded *l) {
 }
 
 /* The bounds and proper completion of a net become invariants, so that trails record them. */
-const char *const *loaded_invariants(struct loaded *l, const struct options *o, uint32_t *n) {
-  uint32_t given = 0;
-  const char **text = texts(l, o, OPTION_INVARIANT, &given);
-  const char **list = ARENA_ARRAY(l->arena, given + 3, const char *);
-  for (*n = 0; *n < given; (*n)++)
-    list[*n] = text[*n];
-  if ((o->value[OPTION_PROPERTY].number & OPTIONS_ONE_SAFE) != 0)
+const char *const *loaded_invariants(struct loaded *l, uint32_t *n) {
+  const struct config_properties *asked = &l->config.properties;
+  const char **list = ARENA_ARRAY(l->arena, asked->invariants.o->n_given + 3, const char *);
+  uint32_t cursor = 0;
+  *n = 0;
+  for (const char *text; (text = config_next(asked->invariants, &cursor)) != NULL;)
+    list[(*n)++] = text;
+  if (asked->named & OPTIONS_ONE_SAFE)
     list[(*n)++] = "bounded(1)";
-  if ((o->value[OPTION_PROPERTY].number & OPTIONS_BOUNDED) != 0)
-    list[(*n)++] = arena_printf(l->arena, "bounded(%llu)",
-                                (unsigned long long)o->value[OPTION_PROPERTY].size);
-  if ((o->value[OPTION_PROPERTY].number & OPTIONS_SOUND) != 0)
+  if (asked->named & OPTIONS_BOUNDED)
+    list[(*n)++] = arena_printf(l->arena, "bounded(%llu)", (unsigned long long)asked->bound);
+  if (asked->named & OPTIONS_SOUND)
     list[(*n)++] = LANGUAGE_PROPER;
   return list;
 }

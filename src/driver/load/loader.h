@@ -9,14 +9,12 @@ struct net_query;
 /* Call loaded_start(), loaded_parse() and loaded_compile() in this order. Each prints its
  * failure and returns false. loaded_close() must be called in any case. */
 bool loaded_start(struct loaded *, const struct options *);
-/* For a value of --vary with one size, such as N=7..7, the length of N=7; otherwise 0. */
-size_t loaded_single_size(const char *text);
-/* Fills `how` from the options. loaded_start() has already done so once. */
+/* Replaces the settings by those of other options, as from a checkpoint or a trail. */
 void loaded_read_options(struct loaded *, const struct options *);
 bool loaded_parse(struct loaded *, const char *const *invariant, uint32_t n);
-bool loaded_compile(struct loaded *, const struct options *, bool report_truncation);
+bool loaded_compile(struct loaded *, bool report_truncation);
 /* Recompiles the model with its current settings. The previous `ts` becomes invalid. */
-bool loaded_recompile(struct loaded *, const struct options *, bool report_truncation);
+bool loaded_recompile(struct loaded *, bool report_truncation);
 void loaded_close(struct loaded *);
 
 /* Parses a compiled model again, silently and from the same texts, so that it can be compiled
@@ -42,7 +40,7 @@ const char *loaded_why_no_predecessors(const struct loaded *);
 uint64_t loaded_hash(const struct loaded *);
 
 /* The invariants on the command line, in the arena. */
-const char *const *loaded_invariants(struct loaded *, const struct options *, uint32_t *n);
+const char *const *loaded_invariants(struct loaded *, uint32_t *n);
 
 /* Prints "error: …" unless `is_silent`, records it as the failure, and returns false. */
 bool loaded_fail(struct loaded *, int status, const char *format, ...)
@@ -54,12 +52,5 @@ bool loaded_exhausted(struct loaded *);
 
 /* Prints diagnostics about the model in the format that --diagnostics selects. */
 void loaded_print_diag(const struct loaded *, const struct diag *);
-
-/* Whether text on this stream is to be coloured. */
-bool loaded_color(const struct options *, FILE *);
-/* True if the command checks the accept labels of a model without naming them. */
-bool loaded_implies_acceptance(const struct options *);
-/* True if the options rule out the automatic plan, whatever the model. */
-bool loaded_is_manual(const struct options *);
 
 #endif

@@ -40,9 +40,9 @@ static bool compile(struct variants *v, struct variant *variant) {
   if (!loaded_copy(l, &original, v->ignores_deadline))
     return false;
   if (key->conditions)
-    return loaded_compile(l, l->o, false);
+    return loaded_compile(l, false);
   l->model->assumed = variant->assumed;
-  const bool fine = loaded_compile(l, l->o, options_warn_truncation(l->o));
+  const bool fine = loaded_compile(l, l->config.model.warns_of_truncation);
   l->model->assumed = NULL;
   return fine;
 }

@@ -178,25 +178,25 @@ static const char *read_letters(struct arena *arena, const char *text,
 
 /* Parses --store. `auto` starts with the default store and may migrate the states to another
  * during the search. */
-static const char *read_store(struct loaded *l, const struct options *o,
+static const char *read_store(struct loaded *l, const struct config *config,
                               struct search_options *search) {
-  const struct option_value *v = &o->value[OPTION_STORE];
+  const char *text = config->methods.store;
   uint64_t default_size = UINT64_C(64) << 20;
   uint64_t limit = l->budget == NULL ? 4 * default_size : budget_limit(l->budget);
-  search->store.migrates = strncmp(v->text, "auto", 4) == 0 && strcspn(v->text, ":,") == 4;
-  search->store.kind = search->store.migrates ? store_kinds[0] : store_by_name(v->text);
-  search->store.parameter = (uint32_t)v->number;
-  search->store.size = v->size;
+  search->store.migrates = strncmp(text, "auto", 4) == 0 && strcspn(text, ":,") == 4;
+  search->store.kind = search->store.migrates ? store_kinds[0] : store_by_name(text);
+  search->store.parameter = config->methods.store_parameter;
+  search->store.size = config->methods.store_size;
   if (search->store.kind == NULL)
-    return unknown_value(l, OPTION_STORE, v->text);
+    return unknown_value(l, OPTION_STORE, text);
   const char *why = search->store.kind->has & STORE_SPELLS
-                        ? read_letters(l->arena, v->text, &search->store)
-                        : comback_read_options(l->arena, v->text, &search->store);
+                        ? read_letters(l->arena, text, &search->store)
+                        : comback_read_options(l->arena, text, &search->store);
   if (why != NULL)
     return why;
   l->how.backward |= (search->store.rebuild.variants & STORE_BACKWARD) != 0;
   /* The default budget is most of the machine's memory, which is too much for a table. */
-  if (search->store.kind->sized && search->store.size == 0 && !o->value[OPTION_MEMORY].given)
+  if (search->store.kind->sized && search->store.size == 0 && !config->limits.names_memory)
     search->store.size = default_size < limit / 4 ? default_size : limit / 4;
   return NULL;
 }
@@ -377,94 +377,51 @@ static const char *read_progress(struct methods *m, struct loaded *l, const char
 }
 
 /* True if a search that uses predecessors is likely to list them, not only count them. */
-static bool lists_often(const struct options *o, const struct search_options *search) {
-  return search->forget.cache_size > 0 || o->value[OPTION_MEMORY].given ||
+static bool lists_often(const struct config *config, const struct search_options *search) {
+  return search->forget.cache_size > 0 || config->limits.names_memory ||
          (search->order.kind->traits & FRONTIER_BY_GAIN) ||
          (search->store.rebuild.variants & STORE_BACKWARD);
 }
 
-static bool either(const struct options *o, enum option a, enum option b) {
-  return o->value[a].given || o->value[b].given;
-}
-
-uint32_t methods_threads(const struct options *o) {
-  const uint64_t n = o->value[OPTION_THREADS].number;
-  if (o->value[OPTION_MPI].given)
-    return 1;
-  return n > 1 && !o->value[OPTION_RESUME].given ? (uint32_t)n : 0;
-}
-
-bool methods_need_components(const struct options *o) {
-  return (o->value[OPTION_PROPERTY].number & OPTIONS_TERMINAL) != 0 ||
-         options_has_value(o, OPTION_QUERIES, "Liveness");
-}
-
-/* The RULES_ flags for what the command requests besides the search options. */
-static unsigned request_flags(const struct options *o) {
-  const unsigned runs = RULES_RUNS | (methods_threads(o) > 0 ? RULES_SWARM : 0u);
-  const unsigned check = options_checks(o, OPTIONS_POR) ? RULES_CHECKS_POR : RULES_CHECKED;
-  return (o->value[OPTION_RUNS].number > 1 ? runs : 0u) |
-         (o->value[OPTION_MPI].given ? RULES_RANKS : 0u) |
-         (o->value[OPTION_THREADS].number > 1 ? RULES_THREADS : 0u) |
-         (o->value[OPTION_MOVE_AFTER].given ? RULES_MIGRATE_AFTER : 0u) |
-         (o->value[OPTION_NO_PARENTS].given ? RULES_NO_PARENTS : 0u) |
-         (either(o, OPTION_CHECKPOINT, OPTION_RESUME) ? RULES_CHECKPOINT : 0u) |
-         (o->value[OPTION_SELF_CHECK].given ? RULES_CHECKED : 0u) |
-         (o->value[OPTION_CHECK].given ? check : 0u) |
-         (options_checks(o, OPTIONS_SYMMETRY) && !o->value[OPTION_SELF_CHECK].given
-              ? RULES_CHECKS_SYMMETRY
-              : 0u) |
-         (either(o, OPTION_ALL_TRAILS, OPTION_MAX_ERRORS) ? RULES_EACH_ERROR : 0u) |
-         (methods_need_components(o) ? RULES_COMPONENTS : 0u) |
-         (o->value[OPTION_UNFAIR].given ? RULES_EXEMPT : 0u) |
-         (o->value[OPTION_QUERIES].given ? RULES_FORMULAS : 0u) |
-         (either(o, OPTION_LTL, OPTION_CLAIM) ? RULES_NAMED : 0u) |
-         (o->value[OPTION_NO_DEADLOCK].given ||
-                  o->value[OPTION_END_QUEUES].number == OPTIONS_EMPTY
-              ? RULES_DEADLOCKS
-              : 0u) |
-         (o->value[OPTION_CYCLES].number > 0 ? RULES_CYCLES : 0u);
-}
-
 /* The name of a given option that the symbolic engine cannot honour, or NULL. */
-static const char *explicit_option(const struct options *o, const struct loaded *l,
+static const char *explicit_option(const struct config *config, const struct loaded *l,
                                    const struct search_options *search) {
-  static const enum option own[] = {OPTION_ORDER,        OPTION_STORE,      OPTION_FORGET,
-                                    OPTION_ACTION_ORDER, OPTION_PROGRESS,   OPTION_NO_PARENTS,
-                                    OPTION_MOVE_AFTER,   OPTION_RUNS,       OPTION_ALLOW_LOSSY,
-                                    OPTION_KEEP_GOING,   OPTION_MAX_STATES, OPTION_MAX_DEPTH,
-                                    OPTION_MAX_VISITS,   OPTION_MAX_ERRORS, OPTION_ALL_TRAILS,
-                                    OPTION_CHECK,        OPTION_SELF_CHECK};
-  for (uint32_t i = 0; i < COUNT_OF(own); i++)
-    if (o->value[own[i]].given)
-      return options_entry(own[i])->name;
-  if (o->value[OPTION_MPI].given &&
-      (o->value[OPTION_CHECKPOINT].given || o->value[OPTION_RESUME].given))
+  if (config->methods.explicit_only != NULL)
+    return config->methods.explicit_only;
+  if (config->cores.uses_ranks && config_has_checkpoint(config))
     return "mpi with --checkpoint or --resume";
   if ((search->reduce.kind != NULL && !search->reduce.automatic) ||
       (l->reductions & (REDUCE_CALLS | REDUCE_SYMMETRY)))
     return "reduce, other than merge, dead, slice and join";
-  return options_warn_truncation(o) ? "warn truncation" : NULL;
+  return config->model.warns_of_truncation ? "warn truncation" : NULL;
 }
 
-static const char *read_all(struct methods *m, const struct options *o, struct loaded *l,
+/* The reductions whose facts --check tests. */
+static unsigned checked_reductions(const struct config *config) {
+  return (config_checks(config, OPTIONS_MERGE) ? REDUCE_MERGE : 0u) |
+         (config_checks(config, OPTIONS_DEAD) ? REDUCE_DEAD : 0u) |
+         (config_checks(config, OPTIONS_SLICE) ? REDUCE_SLICE : 0u) |
+         (config_checks(config, OPTIONS_JOIN) ? REDUCE_JOIN : 0u) |
+         (config_checks(config, OPTIONS_CALLS) ? REDUCE_CALLS : 0u);
+}
+
+static const char *read_all(struct methods *m, const struct config *config, struct loaded *l,
                             struct search_options *search) {
-  const struct option_value *v = o->value;
-  const char *why = read_order(m, l, v[OPTION_ORDER].text, search);
-  search->fairness = (enum search_fairness)v[OPTION_FAIRNESS].number;
-  if (why == NULL && !v[OPTION_ORDER].given)
+  const char *why = read_order(m, l, config->methods.order, search);
+  search->fairness = config->properties.fairness;
+  if (why == NULL && !config->methods.names_order)
     search->order.kind = methods_order(search->engine);
   if (why == NULL)
-    why = read_store(l, o, search);
+    why = read_store(l, config, search);
   if (why == NULL)
-    why = read_forget(m, l, v[OPTION_FORGET].text, search);
+    why = read_forget(m, l, config->methods.forget, search);
   /* Such a search cannot migrate, and its limit is in bytes. */
   if (search->store.migrates && search->forget.kind != NULL && search->forget.cache_size == 0)
     search->store.kind = store_by_name("tree");
-  if (why == NULL && v[OPTION_PROGRESS].given)
-    why = read_progress(m, l, v[OPTION_PROGRESS].text, search);
+  if (why == NULL && config->methods.progress != NULL)
+    why = read_progress(m, l, config->methods.progress, search);
   if (why == NULL)
-    why = reductions_read(o, l, search, &m->reduce_text);
+    why = reductions_read(config, l, search, &m->reduce_text);
   return why;
 }
 
@@ -476,37 +433,31 @@ const struct frontier_kind *methods_order(const struct engine *engine) {
 
 /* Parses the methods into `search`, makes the choices of --reduce auto, and checks the
  * combination against the rules. */
-static const char *judge(struct methods *m, const struct options *o, struct loaded *l,
+static const char *judge(struct methods *m, const struct config *config, struct loaded *l,
                          struct search_options *search, uint64_t memory) {
   *m = (struct methods){.order_expression = TS_NONE, .level = TS_NONE};
-  search->store.allow_lossy = o->value[OPTION_ALLOW_LOSSY].given;
-  search->limit.visits = o->value[OPTION_MAX_VISITS].number;
-  search->limit.visits_per_state = o->value[OPTION_MAX_VISITS].given ? 0 : METHODS_MAX_VISITS;
+  search->store.allow_lossy = config->methods.allows_lossy;
+  search->limit.visits = config->limits.visits;
+  search->limit.visits_per_state = config->limits.names_visits ? 0 : METHODS_MAX_VISITS;
   /* The plan may leave a search for components to rank 0. */
-  const bool may_be_sequential = o->value[OPTION_RUNS].number > 1 ||
-                                 (o->value[OPTION_MPI].given && methods_need_components(o));
-  search->parallel.partitions = may_be_sequential ? 0 : methods_threads(o);
-  const char *why = read_all(m, o, l, search);
+  const bool may_be_sequential =
+      config->methods.runs > 1 ||
+      (config->cores.uses_ranks && config->properties.needs_components);
+  search->parallel.partitions = may_be_sequential ? 0 : config->cores.required;
+  const char *why = read_all(m, config, l, search);
   if (why != NULL)
     return why;
-  if (o->value[OPTION_CHECK].given) {
-    static const unsigned checked[] = {
-        [OPTIONS_INDEPENDENCE] = 0,     [OPTIONS_MERGE] = REDUCE_MERGE,
-        [OPTIONS_DEAD] = REDUCE_DEAD,   [OPTIONS_POR] = 0,
-        [OPTIONS_SLICE] = REDUCE_SLICE, [OPTIONS_JOIN] = REDUCE_JOIN,
-        [OPTIONS_CALLS] = REDUCE_CALLS, [OPTIONS_SYMMETRY] = 0};
-    l->checked = checked[o->value[OPTION_CHECK].number];
-  }
+  l->checked = checked_reductions(config);
   const unsigned both = l->reductions & l->checked ? RULES_CHECKS_APPLIED : 0u;
   const unsigned merged = (l->reductions & REDUCE_MERGE) ? RULES_MERGED : 0u;
-  l->how.lists_predecessors = lists_often(o, search);
+  l->how.lists_predecessors = lists_often(config, search);
   const unsigned pilot = m->pilot.stage == PILOT_NONE ? 0u : RULES_PILOT;
   const unsigned renamed = l->names_symmetry ? RULES_SYMMETRY : 0u;
   m->combination = (struct rules_case){
       .search = search,
-      .asked = request_flags(o) | merged | both | pilot | renamed,
+      .asked = config->methods.asked | merged | both | pilot | renamed,
       .memory = memory,
-      .explicit_option = options_are_symbolic(o) ? explicit_option(o, l, search) : NULL};
+      .explicit_option = config->plan.is_symbolic ? explicit_option(config, l, search) : NULL};
   l->merging = search->fairness == SEARCH_UNFAIR ? TS_MERGE_DEFAULT : TS_MERGE_FAIR;
   l->named = l->reductions | (l->wants_control && !search->reduce.automatic ? REDUCE_POR : 0u);
   m->chooses_chain = search->reduce.automatic && !search->forget.chain;
@@ -521,23 +472,22 @@ static const char *judge(struct methods *m, const struct options *o, struct load
   return sentence;
 }
 
-const char *methods_read(struct methods *m, const struct options *o, struct loaded *l,
+const char *methods_read(struct methods *m, const struct config *config, struct loaded *l,
                          struct search_options *search) {
-  return judge(m, o, l, search, budget_limit(l->budget));
+  return judge(m, config, l, search, budget_limit(l->budget));
 }
 
-bool methods_take_pairs(const struct methods *m, const struct options *o) {
-  const char *cycles = o->value[OPTION_CYCLES].text;
+bool methods_take_pairs(const struct methods *m, const struct config *config) {
+  const char *cycles = config->methods.cycles;
   struct search_options search = *m->combination.search;
   struct rules_case judged = m->combination;
   judged.search = &search;
-  search.engine =
-      engine_by_name(cycles == NULL || strcmp(cycles, "auto") == 0 ? "scc" : cycles);
+  search.engine = engine_by_name(cycles == NULL ? "scc" : cycles);
   search.fairness = SEARCH_UNFAIR;
-  if (!o->value[OPTION_ORDER].given)
+  if (!config->methods.names_order)
     search.order.kind = methods_order(search.engine);
   search.parallel.partitions = 0;
-  if (loaded_is_manual(o) && o->value[OPTION_MPI].given && o->value[OPTION_RUNS].number <= 1)
+  if (config->plan.is_manual && config->cores.uses_ranks && config->methods.runs <= 1)
     return false;
   const rules_set broken = rules_all_broken(&judged);
   for (uint32_t i = 0; rules[i].name != NULL; i++)
@@ -551,24 +501,23 @@ void methods_judge(struct arena *arena, int argc, char **argv, struct methods_ju
   struct options *o = ARENA_NEW(arena, struct options);
   struct search_options *search = ARENA_NEW(arena, struct search_options);
   struct methods *m = ARENA_NEW(arena, struct methods);
-  struct loaded l = {.arena = arena, .o = o};
   *judged = (struct methods_judged){.why = o->problem};
   if (!options_parse(o, argc, argv, given))
     return;
-  uint64_t memory = o->value[OPTION_MEMORY].given ? o->value[OPTION_MEMORY].number : 0;
-  const char *cycles = o->value[OPTION_CYCLES].text;
+  struct loaded l = {.arena = arena, .o = o, .config = config_resolve(o)};
+  const char *cycles = l.config.methods.cycles;
   search->engine = cycles == NULL ? NULL : engine_by_name(cycles);
-  judged->why = judge(m, o, &l, search, memory);
+  judged->why = judge(m, &l.config, &l, search, l.config.limits.memory);
   judged->about = m->combination.search == NULL ? NULL : &m->combination;
   judged->broken = m->broken;
 }
 
-const char *methods_measure(struct methods *m, const struct options *o, struct loaded *l,
+const char *methods_measure(struct methods *m, const struct config *config, struct loaded *l,
                             const struct ts *ts, struct search_options *search) {
   m->order_measure = m->progress = (struct measure){.ts = ts};
   if (m->order_expression != TS_NONE)
     measure_add_expression(&m->order_measure, m->order_expression);
-  const char *why = reductions_order_actions(o, l, ts, search);
+  const char *why = reductions_order_actions(config, l, ts, search);
   if (why != NULL)
     return why;
   for (uint32_t i = 0; i < m->n_progress; i++)

@@ -31,15 +31,11 @@ struct methods {
 /* The default order for an engine; NULL stands for reachability. */
 const struct frontier_kind *methods_order(const struct engine *);
 
-/* The parallelism that the methods must support: N for --threads N with N > 1, 1 for --mpi with
- * any number of ranks, else 0. With --resume, --threads is not binding and gives 0. */
-uint32_t methods_threads(const struct options *);
-
 /* Reads --order, --store, --forget, --progress and --reduce into the search options, and adds
  * the expressions that must be loaded with the model. Returns a message, in the arena, about an
  * invalid value or combination, or NULL. Rules that depend on the engine are checked later, by
  * plan_choose(), once the properties are known. */
-const char *methods_read(struct methods *, const struct options *, struct loaded *,
+const char *methods_read(struct methods *, const struct config *, struct loaded *,
                          struct search_options *);
 
 /* The result of checking a `cairn check` command line without its model. */
@@ -54,11 +50,8 @@ void methods_judge(struct arena *, int argc, char **argv, struct methods_judged 
 
 /* Sets up the measures and the action order. Call it after each compilation of the model.
  * Returns an error message, or NULL. */
-const char *methods_measure(struct methods *, const struct options *, struct loaded *,
+const char *methods_measure(struct methods *, const struct config *, struct loaded *,
                             const struct ts *, struct search_options *);
-
-/* True if the safety search has to judge the terminal components of a net. */
-bool methods_need_components(const struct options *);
 
 /* After methods_read(): true if the methods can search for cycles that meet the pairs of a
  * claim (ts/claim.h). Otherwise premises must be translated.
@@ -67,6 +60,6 @@ bool methods_need_components(const struct options *);
  * allow the engine of --cycles, by default `scc`, with the other options. Threads are no
  * obstacle, since a task with pairs gets only one. Ranks are, unless the plan may leave them
  * idle or each has runs of its own. */
-bool methods_take_pairs(const struct methods *, const struct options *);
+bool methods_take_pairs(const struct methods *, const struct config *);
 
 #endif

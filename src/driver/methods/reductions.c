@@ -168,21 +168,22 @@ static bool has_with_others(const char *list, const char *word) {
 
 /* True if the search or a self-check relies on which actions commute. The priority that `calls`
  * gives to removals does not show in those facts. */
-static bool uses_independence(const struct options *o, const struct search_options *search) {
+static bool uses_independence(const struct config *config,
+                              const struct search_options *search) {
   const struct search_reduce_options *r = &search->reduce;
-  return o->value[OPTION_CHECK].given || o->value[OPTION_SELF_CHECK].given ||
-         r->secondary != NULL || (r->kind != NULL && !(r->kind->traits & REDUCTION_CHOOSES));
+  return config->checks.named != 0 || config->checks.of_model || r->secondary != NULL ||
+         (r->kind != NULL && !(r->kind->traits & REDUCTION_CHOOSES));
 }
 
-const char *reductions_read(const struct options *o, struct loaded *l,
+const char *reductions_read(const struct config *config, struct loaded *l,
                             struct search_options *search, const char **text) {
   uint32_t cursor = 0;
-  for (const char *list; (list = options_next(o, OPTION_REDUCE, &cursor)) != NULL;) {
+  for (const char *list; (list = config_next(config->methods.reductions, &cursor)) != NULL;) {
     *text = *text == NULL ? list : arena_printf(l->arena, "%s,%s", *text, list);
     if (has_with_others(*text, NAME_NONE))
       return "--reduce none cannot be combined with a reduction: leave out one of them";
   }
-  const bool checks_por = options_checks(o, OPTIONS_POR);
+  const bool checks_por = config_checks(config, OPTIONS_POR);
   if (checks_por && *text == NULL)
     *text = NAME_AUTO;
   for (const char *at = *text; at != NULL;) {
@@ -196,21 +197,22 @@ const char *reductions_read(const struct options *o, struct loaded *l,
       (search->reduce.kind != reductions_automatic() || search->reduce.secondary != NULL))
     return "--check por needs partial order reduction, without edge-lean search or sleep sets: "
            "use --reduce por or auto, or leave out --reduce";
-  if ((l->reductions & REDUCE_CALLS) && uses_independence(o, search))
+  if ((l->reductions & REDUCE_CALLS) && uses_independence(config, search))
     return "--reduce calls cannot be combined with edge-lean search, sleep sets or a "
            "self-check: "
            "leave out one of them";
   search->reduce.always |= checks_por;
-  l->names_symmetry = (l->reductions & REDUCE_SYMMETRY) || options_checks(o, OPTIONS_SYMMETRY);
+  l->names_symmetry =
+      (l->reductions & REDUCE_SYMMETRY) || config_checks(config, OPTIONS_SYMMETRY);
   /* A dead variable must be zero, or it would keep an id that no renaming knows of. */
   l->reductions |= l->names_symmetry ? REDUCE_SYMMETRY | REDUCE_DEAD : 0u;
-  l->needs_unreached |= o->value[OPTION_FAIL_VACUOUS].given;
+  l->needs_unreached |= config->properties.fails_if_vacuous;
   l->shares_searches = *text == NULL || search->reduce.automatic;
-  if (search->reduce.automatic && o->value[OPTION_QUERIES].given)
+  if (search->reduce.automatic && config->properties.queries.is_given)
     search->reduce.kind = NULL;
   /* Until the model is loaded, a placeholder shows the rules that actions are reordered. */
   static const uint32_t unknown;
-  if (strcmp(o->value[OPTION_ACTION_ORDER].text, "model") != 0)
+  if (strcmp(config->methods.action_order, "model") != 0)
     search->reduce.action_rank = &unknown;
   return NULL;
 }
@@ -262,18 +264,18 @@ void reductions_choose(struct loaded *l, struct search_options *search,
   if (!l->how.backward) /* predecessors of merged steps cost more to compute */
     choose_model_reduction(l, judged, REDUCE_MERGE, RULES_MERGED);
   /* Runs that end with different values each get a trail, even if nothing reads those. */
-  if (!l->o->value[OPTION_ALL_TRAILS].given)
+  if (!l->config.output.writes_all_trails)
     choose_model_reduction(l, judged, REDUCE_DEAD, 0);
   /* These would make distinct errors equal, and have no predecessor function. */
-  if (!l->how.legacy.is_basic && !options_keep_going(l->o) && !l->how.backward)
+  if (!l->how.legacy.is_basic && !l->config.limits.keeps_going && !l->how.backward)
     for (unsigned r = REDUCE_SLICE; r <= REDUCE_CALLS; r *= 2)
-      if (r != REDUCE_CALLS || !uses_independence(l->o, search))
+      if (r != REDUCE_CALLS || !uses_independence(&l->config, search))
         choose_model_reduction(l, judged, r, 0);
   /* Fairness does not rule it out here, since a search may not need any
    * (driver/attempt/system.c). Only a trail tells in which copy of a process an error occurs.
    */
-  if (!l->how.legacy.is_basic && !options_keep_going(l->o) && (l->reductions & REDUCE_DEAD) &&
-      !l->o->value[OPTION_NO_PARENTS].given)
+  if (!l->how.legacy.is_basic && !l->config.limits.keeps_going &&
+      (l->reductions & REDUCE_DEAD) && !l->config.methods.no_parents)
     choose_symmetry(l, search, *judged);
   l->merges_unless_counted = !merges && (l->reductions & REDUCE_MERGE);
   if (!search->forget.chain)
@@ -289,9 +291,9 @@ static void shuffle(uint32_t *rank, uint32_t n, uint64_t seed) {
   }
 }
 
-const char *reductions_order_actions(const struct options *o, struct loaded *l,
+const char *reductions_order_actions(const struct config *config, struct loaded *l,
                                      const struct ts *ts, struct search_options *search) {
-  const char *text = o->value[OPTION_ACTION_ORDER].text;
+  const char *text = config->methods.action_order;
   uint32_t n = ts->shape->n_actions;
   bool reverse = strcmp(text, "reverse") == 0;
   char *end = NULL;

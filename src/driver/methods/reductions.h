@@ -8,7 +8,7 @@
 
 /* Reads --reduce, and records whether actions are reordered. Returns an error message in the
  * arena, or NULL. All values of --reduce are appended to *text. */
-const char *reductions_read(const struct options *, struct loaded *, struct search_options *,
+const char *reductions_read(const struct config *, struct loaded *, struct search_options *,
                             const char **text);
 
 /* The partial order reduction that --reduce auto uses. */
@@ -24,7 +24,7 @@ void reductions_choose_chain(struct search_options *, const struct rules_case *)
 
 /* Applies --action-order to the loaded model. Returns an error message, or NULL. The ranks of
  * the actions are allocated in the arena. */
-const char *reductions_order_actions(const struct options *, struct loaded *, const struct ts *,
+const char *reductions_order_actions(const struct config *, struct loaded *, const struct ts *,
                                      struct search_options *);
 
 #endif

@@ -18,7 +18,7 @@
 struct variant *answers_wide_net(struct job_nets *nets) {
   const struct loaded *l = nets->plan->loaded;
   struct variant_key key = nets->tasks->variants->first.key;
-  const bool may_widen = l->ts->shape->n_faults > 0 && !l->o->value[OPTION_TOKEN_BITS].given;
+  const bool may_widen = l->ts->shape->n_faults > 0 && !l->config.nets.has_fixed_bits;
   for (key.layout_size = 32; may_widen && nets->wide_net == NULL && key.layout_size > 8;
        key.layout_size /= 2)
     nets->wide_net = variants_take(nets->tasks->variants, key, NULL);

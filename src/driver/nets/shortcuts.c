@@ -6,11 +6,11 @@
  * as such, and so are the conditions of CTL and LTL formulas. The solver runs beside the walks,
  * in a process of its own.
  */
+#include "driver/config/scale.h"
 #include "driver/nets/answers.h"
 #include "driver/nets/state.h"
 #include "driver/observe/queries.h"
 #include "driver/plan/net_plan.h"
-#include "driver/plan/scale.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
@@ -87,7 +87,7 @@ static bool proofs_start(struct shortcuts *s, uint64_t cost, double deadline) {
 /* A job gets one such note. */
 static void note_failure(struct shortcuts *s, const struct solver *solver) {
   const struct options *o = s->nets->plan->o;
-  bool is_silent = o->value[OPTION_QUIET].given;
+  bool is_silent = s->nets->plan->config->output.is_quiet;
   for (const struct shortcuts *each = s->nets->shortcuts; each != NULL; each = each->next)
     is_silent |= each->has_solver_failed;
   s->has_solver_failed = true;
@@ -225,7 +225,7 @@ bool shortcuts_go_on(const struct shortcuts *s, double end) {
 
 /* A net is neither sound, nor live, nor reversible if a run gets stuck. */
 static void refute_task(struct shortcuts *s, uint32_t query, struct net_walk walk) {
-  const uint64_t property = s->nets->plan->o->value[OPTION_PROPERTY].number;
+  const uint64_t property = s->nets->plan->config->properties.named;
   const bool is_stuck = s->queries.query[query].kind == NET_POSSIBLE;
   const struct search_error error = {.kind = is_stuck ? SEARCH_DEADLOCK : SEARCH_INVARIANT,
                                      .index = is_stuck ? TS_NONE : query};
@@ -258,7 +258,7 @@ static uint32_t mark_answered(struct shortcuts *s, bool by_walk) {
 /* A task is verified if none of its errors is reachable, and no place is unbounded. */
 static void conclude_proofs(struct shortcuts *s) {
   const struct net_queries *q = &s->queries;
-  const uint64_t property = s->nets->plan->o->value[OPTION_PROPERTY].number;
+  const uint64_t property = s->nets->plan->config->properties.named;
   enum net_technique technique = loaded_net(s->nets->plan->loaded)->shape->n_faults > 0
                                      ? NET_BY_EQUATION
                                      : NET_BY_INVARIANTS;
@@ -390,7 +390,7 @@ static void join_solver(struct shortcuts *s, uint64_t cost) {
 static void restate_task(struct shortcuts *s) {
   const struct plan *p = s->nets->plan;
   const struct net_model *m = loaded_net(p->loaded);
-  const uint64_t property = p->o->value[OPTION_PROPERTY].number;
+  const uint64_t property = p->config->properties.named;
   struct net_query *query = ARENA_ARRAY(s->arena, m->n_properties + 1, struct net_query);
   uint32_t n = 0;
   for (; n < m->n_properties; n++)
@@ -400,7 +400,7 @@ static void restate_task(struct shortcuts *s) {
         (struct net_query){.kind = NET_POSSIBLE, .term = goals_stuck(m->net, s->arena)};
   net_queries_begin(&s->queries, m, query, n);
   s->needs_bound = m->shape->n_faults > 0 && !(property & OPTIONS_TERMINAL);
-  if ((property & OPTIONS_TERMINAL) || (s->needs_bound && p->o->value[OPTION_TOKEN_BITS].given))
+  if ((property & OPTIONS_TERMINAL) || (s->needs_bound && p->config->nets.has_fixed_bits))
     s->allowed &= OPTIONS_WALKS | OPTIONS_RULES;
 }
 
@@ -464,8 +464,8 @@ static void guarded(struct shortcuts *s, void (*work)(struct shortcuts *, uint64
 }
 
 /* Small limits of the first search, as in tests, shorten the first walks too. */
-void shortcuts_open(struct job_nets *nets, uint32_t task, enum shortcuts_subject subject) {
-  const struct option_value *v = nets->plan->o->value;
+void shortcuts_try_first(struct job_nets *nets, uint32_t task, enum shortcuts_subject subject) {
+  const struct config *config = nets->plan->config;
   struct arena *arena = arena_open_nested(nets->plan->loaded->arena);
   struct shortcuts *s = ARENA_NEW(arena, struct shortcuts);
   s->next = nets->shortcuts;
@@ -474,11 +474,11 @@ void shortcuts_open(struct job_nets *nets, uint32_t task, enum shortcuts_subject
   s->subject = subject;
   s->task = task;
   s->arena = arena;
-  s->allowed = v[OPTION_SHORTCUTS].given ? (unsigned)v[OPTION_SHORTCUTS].number : ~0u;
+  s->allowed = config->nets.shortcuts;
   s->allowed &= nets->plan->distrusts_proofs ? OPTIONS_WALKS | OPTIONS_RULES : ~0u;
-  s->random = v[OPTION_SEED].number;
+  s->random = config->methods.seed;
   arena_at_close(arena, close_solver, s);
-  guarded(s, begin, scale_first_states(nets->plan->o) < 100 ? FIRST_WALKS / 50 : FIRST_WALKS);
+  guarded(s, begin, config->plan.first_states < 100 ? FIRST_WALKS / 50 : FIRST_WALKS);
 }
 
 void shortcuts_work(struct shortcuts *s, enum shortcuts_step step, uint64_t cost) {

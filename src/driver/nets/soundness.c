@@ -114,10 +114,11 @@ static void conclude_by_run(const struct reduced *r) {
 /* The rules preserve proper completion, but no other invariant. */
 bool soundness_by_rules(struct shortcuts *s, uint64_t max_states) {
   const struct net_model *whole = loaded_net(s->nets->plan->loaded);
-  const struct option_value *v = s->nets->plan->o->value;
+  const struct config *config = s->nets->plan->config;
   const char *why = NULL;
-  if (!(s->allowed & OPTIONS_RULES) || whole->n_properties != 1 || v[OPTION_TOKEN_BITS].given ||
-      (v[OPTION_PROPERTY].number & ~(uint64_t)OPTIONS_SAFETY) != OPTIONS_SOUND)
+  if (!(s->allowed & OPTIONS_RULES) || whole->n_properties != 1 ||
+      config->nets.has_fixed_bits ||
+      (config->properties.named & ~(uint64_t)OPTIONS_SAFETY) != OPTIONS_SOUND)
     return true;
   struct arena *arena = arena_open_nested(s->arena);
   struct reduced *r = ARENA_NEW(arena, struct reduced);

@@ -67,7 +67,7 @@ static inline bool shortcuts_have_verdict(const struct shortcuts *s) {
 enum shortcuts_step { SHORTCUTS_WALK, SHORTCUTS_START_SOLVER, SHORTCUTS_JOIN };
 
 /* Adds shortcuts to the list of the net, and gives them their first round. */
-void shortcuts_open(struct job_nets *, uint32_t task, enum shortcuts_subject);
+void shortcuts_try_first(struct job_nets *, uint32_t task, enum shortcuts_subject);
 /* True if they have open goals, and time until `end` unless that is 0. */
 bool shortcuts_go_on(const struct shortcuts *, double end);
 /* SHORTCUTS_JOIN waits for a solver that was started, and ignores the cost. */

@@ -24,7 +24,7 @@ static const double POLL_SECONDS = 0.05;
 
 bool flaws_accept_net(struct loaded *l) {
   const struct net *net = loaded_net(l) == NULL ? NULL : loaded_net(l)->net;
-  if (net == NULL || net->unmodelled == NULL || l->o->value[OPTION_UNDERLYING_NET].given)
+  if (net == NULL || net->unmodelled == NULL || l->config.nets.checks_underlying)
     return true;
   l->status = EXIT_INCONCLUSIVE;
   l->why = arena_printf(l->arena,
@@ -69,8 +69,8 @@ const char *flaws_attach(struct flaws *f, const struct loaded *l,
                                       "soundness, reversibility",
                                       "liveness, reversibility",
                                       "soundness, liveness, reversibility"};
-  const uint64_t property = l->o->value[OPTION_PROPERTY].number;
-  f->is_query = l->o->value[OPTION_QUERIES].given;
+  const uint64_t property = l->config.properties.named;
+  f->is_query = l->config.properties.queries.is_given;
   const unsigned asked = ((property & OPTIONS_SOUND) ? TERMINAL_SOUND : 0u) |
                          ((property & OPTIONS_LIVE) || f->is_query ? TERMINAL_LIVE : 0u) |
                          ((property & OPTIONS_REVERSIBLE) ? TERMINAL_REVERSIBLE : 0u);

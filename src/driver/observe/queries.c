@@ -41,7 +41,7 @@ static bool read_all(struct plan *p) {
   uint32_t cursor = 0;
   if (loaded_net(l) == NULL)
     return loaded_fail(l, EXIT_INVALID, "--queries is for Petri nets, and %s is none", l->path);
-  for (const char *text; (text = options_next(l->o, OPTION_QUERIES, &cursor)) != NULL;)
+  for (const char *text; (text = config_next(l->config.properties.queries, &cursor)) != NULL;)
     if (!read_one(l, text, &list))
       return false;
   if (list.n == 0)
@@ -59,7 +59,7 @@ static bool read_all(struct plan *p) {
 bool queries_load(struct plan *p) {
   struct loaded *l = p->loaded;
   jmp_buf at;
-  if (!l->o->value[OPTION_QUERIES].given)
+  if (!l->config.properties.queries.is_given)
     return true;
   if (setjmp(at) != 0)
     return loaded_exhausted(l);
@@ -75,7 +75,7 @@ bool queries_lacks_witness(const struct plan *p, const struct net_query *query) 
   const bool is_decided_by_marking =
       (query->kind == NET_POSSIBLE && query->answer == NET_TRUE) ||
       (query->kind == NET_ALWAYS && query->answer == NET_FALSE);
-  return is_decided_by_marking && p->o->value[OPTION_TRAIL].given && !query->has_witness;
+  return is_decided_by_marking && p->config->output.trail != NULL && !query->has_witness;
 }
 
 static bool has_withdrawn_answer(const struct net_queries *q) {

@@ -56,12 +56,11 @@ bool outputs_probe(const struct options *o, struct outcome *outcome) {
  * overwritten. The default trail file is checked only when there is a counterexample, and then
  * causes a warning. */
 const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
-  const struct options *o = l->o;
   const struct target target[] = {
-      {OPTION_JSON, o->value[OPTION_JSON].text, &outfile_json, o->value[OPTION_FORCE].given},
-      {OPTION_JUNIT, o->value[OPTION_JUNIT].text, &outfile_junit, o->value[OPTION_FORCE].given},
-      {OPTION_TRAIL, o->value[OPTION_TRAIL].text, &outfile_trail, o->value[OPTION_FORCE].given},
-      {OPTION_CHECKPOINT, checkpoint, &outfile_checkpoint, o->value[OPTION_FORCE].given}};
+      {OPTION_JSON, l->config.output.json, &outfile_json, l->config.output.forces},
+      {OPTION_JUNIT, l->config.output.junit, &outfile_junit, l->config.output.forces},
+      {OPTION_TRAIL, l->config.output.trail, &outfile_trail, l->config.output.forces},
+      {OPTION_CHECKPOINT, checkpoint, &outfile_checkpoint, l->config.output.forces}};
   char why[TARGET_MESSAGE_SIZE];
   const bool refused = target_any_refused(target, COUNT_OF(target), l, why);
   return refused ? arena_text(l->arena, why, strlen(why)) : NULL;
@@ -71,9 +70,9 @@ const char *outputs_refusal(const struct loaded *l, const char *checkpoint) {
  * their name, so they are not the file that --trail named. */
 static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
   const struct options *o = l->o;
-  const bool is_given = o->value[OPTION_TRAIL].given && *rerun->suffix == '\0';
+  const bool is_given = l->config.output.trail != NULL && *rerun->suffix == '\0';
   const struct target target = {is_given ? OPTION_TRAIL : OPTIONS, rerun->trail_path,
-                                &outfile_trail, o->value[OPTION_FORCE].given};
+                                &outfile_trail, l->config.output.forces};
   char why[TARGET_MESSAGE_SIZE];
   bool refused = target_refused(&target, l->arena, why);
   for (uint32_t i = 0; i < COUNT_OF(reports) && !refused; i++) {
@@ -174,7 +173,7 @@ void outputs_write_trail(const struct plan *plan, const struct loaded *l, const 
 
 /* Writes the report if it was requested. False after a message. */
 static bool write_report(const struct report *report, const struct loaded *l,
-                         const struct outcome *outcome) {
+                         const struct outcome *outcome, bool has_refused) {
   const struct options *o = l->o;
   const char *path = o->value[report->option].text, *name = options_entry(report->option)->name;
   struct outfile out;
@@ -182,13 +181,11 @@ static bool write_report(const struct report *report, const struct loaded *l,
     return true;
   /* A rejected model may have included files that were never read, so --force is ignored. */
   const struct target target = {report->option, path, report->kind,
-                                o->value[OPTION_FORCE].given &&
+                                l->config.output.forces &&
                                     outcome->verdict != OUTCOME_REJECTED};
-  char why[TARGET_MESSAGE_SIZE], option[16];
-  snprintf(option, sizeof option, "--%s", name);
+  char why[TARGET_MESSAGE_SIZE];
   if (target_refused(&target, l->arena, why)) {
-    /* not reported yet */
-    if (outcome->reason == NULL || strstr(outcome->reason, option) == NULL)
+    if (!has_refused)
       fprintf(o->messages, "error: %s\n", clean_name(why).at);
     return false;
   }
@@ -199,13 +196,14 @@ static bool write_report(const struct report *report, const struct loaded *l,
     fine = out.file == stdout || outfile_commit(&out);
   }
   if (!fine)
-    fprintf(o->messages, "error: %s %s: %s\n", option, clean_name(path).at, strerror(errno));
+    fprintf(o->messages, "error: --%s %s: %s\n", name, clean_name(path).at, strerror(errno));
   return fine;
 }
 
-bool outputs_write_reports(const struct loaded *l, const struct outcome *outcome) {
-  const bool fine = write_report(&reports[0], l, outcome);
-  return write_report(&reports[1], l, outcome) && fine;
+bool outputs_write_reports(const struct loaded *l, const struct outcome *outcome,
+                           bool has_refused) {
+  const bool fine = write_report(&reports[0], l, outcome, has_refused);
+  return write_report(&reports[1], l, outcome, has_refused) && fine;
 }
 
 /* --force is ignored, since the files that the model includes are not known here. */

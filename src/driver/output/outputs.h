@@ -16,8 +16,9 @@ const char *outputs_refusal(const struct loaded *, const char *checkpoint);
  * of it. Sets outcome->trail_file, or warns. */
 void outputs_write_trail(const struct plan *, const struct loaded *, const struct ts *ts,
                          struct rerun *, struct outcome *);
-/* Writes the JSON and JUnit files that were asked for. False after a message. */
-bool outputs_write_reports(const struct loaded *, const struct outcome *);
+/* Writes the JSON and JUnit files that were asked for. False after a message, which
+ * is left out if outputs_refusal() `has_refused` a file already. */
+bool outputs_write_reports(const struct loaded *, const struct outcome *, bool has_refused);
 
 /* The contents of a trail file for this search, except for the error and the fairness. */
 struct trailfile outputs_trail(const struct plan *, const struct loaded *, const struct rerun *,

@@ -26,7 +26,7 @@ static void print_no_trail(const struct loaded *l, const struct outcome *outcome
   const bool has_error = outcome->result->error.kind != SEARCH_NO_ERROR;
   if (outcome->verdict != OUTCOME_VIOLATED)
     return;
-  if (l->o->value[OPTION_NO_PARENTS].given && has_error)
+  if (l->config.methods.no_parents && has_error)
     fputs("(no counterexample: --no-parents)\n", out);
   else if (outcome->result->lacks_trail_memory)
     fputs("(no counterexample: it needs more --memory)\n", out);
@@ -48,8 +48,8 @@ static bool open_steps(const struct loaded *l, const struct outcome *outcome,
     fputs("warning: too little memory is left to show the counterexample\n", l->o->messages);
     return false;
   }
-  steps->color = loaded_color(l->o, out);
-  steps->is_unfolded = l->o->value[OPTION_DETAILS].given;
+  steps->color = config_color(l->o, out);
+  steps->is_unfolded = l->config.output.has_details;
   if (trail->n_events > CHECK_STEPS_HEAD + CHECK_STEPS_TAIL) {
     steps->skip_from = CHECK_STEPS_HEAD + 1;
     steps->skip_to = trail->n_events - CHECK_STEPS_TAIL + 1;
@@ -204,9 +204,9 @@ void print_warnings(const struct variants *variants, const struct loaded *search
 static void print_verdict(const struct loaded *l, const struct outcome *outcome, FILE *out) {
   outcome_print_answers(outcome, out);
   if (outcome->n_answers == 0 || outcome->result == NULL) {
-    outcome_print_verdict(outcome, out, loaded_color(l->o, out));
+    outcome_print_verdict(outcome, out, config_color(l->o, out));
   } else if (outcome->n_claims > 0) {
-    outcome_print_word(outcome->claim->verdict, out, loaded_color(l->o, out));
+    outcome_print_word(outcome->claim->verdict, out, config_color(l->o, out));
     fprintf(out, "%s\n", outcome->claim->sentence);
   }
 }
@@ -225,8 +225,8 @@ static void print_quietly(const struct loaded *l, const struct outcome *outcome,
   print_verdict(l, outcome, out);
   vacuous_print(outcome, "warning: ", false, l->o->messages);
   if (outcome->n_claims > 1)
-    outcome_print_properties(outcome, out, loaded_color(l->o, out));
-  if (!l->o->value[OPTION_NO_DEADLOCK].given)
+    outcome_print_properties(outcome, out, config_color(l->o, out));
+  if (!l->config.properties.no_deadlock)
     outcome_note_deadlocks(outcome, "", l->o->messages);
 }
 
@@ -234,8 +234,8 @@ static void print_quietly(const struct loaded *l, const struct outcome *outcome,
  * after long output or a long search. The reasons why it is vacuous stand next to it. */
 static void print_in_full(const struct loaded *l, const struct outcome *outcome,
                           const struct rerun *rerun, FILE *out) {
-  const bool all = l->o->value[OPTION_STATS].given, color = loaded_color(l->o, out);
-  const bool is_whole = all || l->o->value[OPTION_DETAILS].given;
+  const bool all = l->config.output.has_stats, color = config_color(l->o, out);
+  const bool is_whole = all || l->config.output.has_details;
   print_verdict(l, outcome, out);
   vacuous_print(outcome, "", color, out);
   if (outcome->result == NULL)
@@ -289,10 +289,10 @@ static void print_for_terminal(const struct loaded *l, const struct outcome *out
 /* The terminal of mpirun has no width. */
 static bool ends_in_screen(const struct loaded *l, const struct outcome *outcome,
                            const struct rerun *rerun, FILE *out) {
-  const struct option_value *value = l->o->value;
-  return terminal_columns(out) > 0 && !value[OPTION_QUIET].given &&
-         !value[OPTION_STATS].given && !value[OPTION_DETAILS].given && rerun != NULL &&
-         outcome->result != NULL && outcome->system != NULL && outcome->n_answers == 0;
+  const struct config *config = &l->config;
+  return terminal_columns(out) > 0 && !config->output.is_quiet && !config->output.has_stats &&
+         !config->output.has_details && rerun != NULL && outcome->result != NULL &&
+         outcome->system != NULL && outcome->n_answers == 0;
 }
 
 void print_report(const struct loaded *l, const struct outcome *outcome,
@@ -301,9 +301,9 @@ void print_report(const struct loaded *l, const struct outcome *outcome,
     print_for_terminal(l, outcome, rerun, out);
     return;
   }
-  if (l->o->value[OPTION_QUIET].given)
+  if (l->config.output.is_quiet)
     print_quietly(l, outcome, out);
   else
     print_in_full(l, outcome, rerun, out);
-  expected_print(outcome, loaded_color(l->o, out), out);
+  expected_print(outcome, config_color(l->o, out), out);
 }

@@ -39,18 +39,18 @@ const char *rerun_default_name(const struct loaded *l, const char *suffix) {
 
 /* The file name. Numbers from 2 on are appended: "bakery.3-2.trail". */
 static const char *name_of(const struct rerun *r, uint32_t number) {
-  const struct option_value *given = &r->loaded->o->value[OPTION_TRAIL];
+  const char *given = r->loaded->config.output.trail;
   struct arena *arena = r->loaded->arena;
   const char *suffix = number < 2 ? r->suffix : arena_printf(arena, "%s-%u", r->suffix, number);
-  if (!given->given)
+  if (given == NULL)
     return rerun_default_name(r->loaded, suffix);
-  const int stem = stem_length(given->text);
-  return arena_printf(arena, "%.*s%s%s", stem, given->text, suffix, given->text + stem);
+  const int stem = stem_length(given);
+  return arena_printf(arena, "%.*s%s%s", stem, given, suffix, given + stem);
 }
 
 static bool is_named_by_user(const struct rerun *r, const char *path) {
-  const struct option_value *given = &r->loaded->o->value[OPTION_TRAIL];
-  return given->given && !r->is_name_default && strcmp(path, given->text) == 0;
+  const char *given = r->loaded->config.output.trail;
+  return given != NULL && !r->is_name_default && strcmp(path, given) == 0;
 }
 
 static bool holds_other(const char *path, const struct trailfile *trail) {
@@ -66,7 +66,7 @@ bool rerun_is_taken(const struct rerun *r, const char *path, const struct trailf
 bool rerun_keep_other(const struct rerun *r, const struct trailfile *trail) {
   const struct options *o = r->loaded->o;
   const char *path = r->trail_path;
-  if (o->value[OPTION_FORCE].given || !holds_other(path, trail))
+  if (r->loaded->config.output.forces || !holds_other(path, trail))
     return true;
   const int stem = stem_length(path);
   char kept[PATH_MAX + 16];
@@ -80,7 +80,7 @@ bool rerun_keep_other(const struct rerun *r, const struct trailfile *trail) {
       (errno == EEXIST || lstat(path, &info) != 0 || S_ISLNK(info.st_mode) ||
        rename(path, kept) != 0))
     return false;
-  if (!o->value[OPTION_QUIET].given)
+  if (!r->loaded->config.output.is_quiet)
     fprintf(o->messages, "note: the trail of another check is kept as %s\n",
             clean_name(kept).at);
   return true;
@@ -164,8 +164,8 @@ void rerun_print_resume(const struct rerun *r, const struct checkpoint *p,
                         enum search_limit limit) {
   const char *command = p->written > 0 ? r->from_write : r->from_resume;
   const bool stopped = limit == SEARCH_INTERRUPTED ||
-                       (limit == SEARCH_TIME && !r->loaded->o->value[OPTION_QUIET].given);
-  if (limit == SEARCH_MEMORY && p->has_exhausted && !r->loaded->o->value[OPTION_QUIET].given)
+                       (limit == SEARCH_TIME && !r->loaded->config.output.is_quiet);
+  if (limit == SEARCH_MEMORY && p->has_exhausted && !r->loaded->config.output.is_quiet)
     fprintf(r->loaded->o->messages,
             "note: %s holds the search as it was shortly before memory ran out; resume it with "
             "more memory%s\n",
@@ -210,11 +210,10 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
 }
 
 bool rerun_suffix(struct rerun *r, const char *suffix) {
-  const struct option_value *given = &r->loaded->o->value[OPTION_TRAIL];
+  const char *given = r->loaded->config.output.trail;
   struct stat info;
-  if (given->given && lstat(given->text, &info) == 0 &&
-      (stat(given->text, &info) != 0 || !S_ISREG(info.st_mode) ||
-       staged_descriptor(given->text) >= 0))
+  if (given != NULL && lstat(given, &info) == 0 &&
+      (stat(given, &info) != 0 || !S_ISREG(info.st_mode) || staged_descriptor(given) >= 0))
     return false;
   r->suffix = suffix;
   r->trail_path = name_of(r, 1);

@@ -105,7 +105,7 @@ static void print_clipped(const struct screen *s, const char *text, uint32_t row
 
 void screen_print(const struct loaded *l, const struct outcome *run, const struct rerun *rerun,
                   const struct steps *steps, FILE *out) {
-  const struct screen s = {run, rerun, steps, terminal_columns(out), loaded_color(l->o, out)};
+  const struct screen s = {run, rerun, steps, terminal_columns(out), config_color(l->o, out)};
   const uint32_t rows = terminal_rows(out);
   const uint32_t taken = 1 /* the prompt */ + height_of(&s, print_head) +
                          height_of(&s, print_foot) +

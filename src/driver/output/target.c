@@ -109,9 +109,9 @@ bool target_refused_by_model(const struct target *target, const struct loaded *l
 
 bool target_any_refused(const struct target *target, uint32_t n, const struct loaded *l,
                         char *why) {
-  if (l->o->value[OPTION_FORCE].given)
+  if (l->config.output.forces)
     headers_read(l);
-  if (clashes(target, n, l->o->value[OPTION_RESUME].text, why))
+  if (clashes(target, n, l->config.output.resume, why))
     return true;
   for (uint32_t i = 0; i < n; i++)
     if (target[i].path != NULL && target_refused(&target[i], l->arena, why))

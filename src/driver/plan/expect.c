@@ -72,7 +72,7 @@ const char *expect_refusal(const struct plan *p) {
   const char *why = NULL;
   uint32_t cursor = 0;
   for (const char *value;
-       why == NULL && (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
+       why == NULL && (value = config_next(p->config->properties.expected, &cursor)) != NULL;)
     why = has_name(value) ? unknown_name(p, value) : NULL;
   return why;
 }
@@ -80,7 +80,8 @@ const char *expect_refusal(const struct plan *p) {
 bool expect_violation(const struct plan *p, const struct plan_task *task) {
   bool is_expected = false;
   uint32_t cursor = 0;
-  for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
+  for (const char *value;
+       (value = config_next(p->config->properties.expected, &cursor)) != NULL;)
     if (names_task(p, value, task))
       return verdict_in(value) == OUTCOME_VIOLATED;
     else if (!has_name(value))
@@ -137,17 +138,16 @@ static void add_implied(struct expectations *list, const struct outcome_claim *r
 }
 
 /* True if the command names what it is about, and safety is not among that. */
-static bool names_target(const struct options *o) {
-  const struct option_value *v = o->value;
+static bool names_target(const struct config *config) {
   uint32_t cursor = 0;
-  for (const char *value; (value = options_next(o, OPTION_EXPECT, &cursor)) != NULL;)
+  for (const char *value; (value = config_next(config->properties.expected, &cursor)) != NULL;)
     if (names(value, OUTCOME_SAFETY_TITLE) && verdict_in(value) == OUTCOME_VIOLATED)
       return false;
-  if (v[OPTION_PROPERTY].given)
-    return (v[OPTION_PROPERTY].number & OPTIONS_SAFETY) == 0;
-  return v[OPTION_LTL].given || v[OPTION_INVARIANT].given || v[OPTION_REACHABLE].given ||
-         v[OPTION_CLAIM_FILE].given ||
-         (v[OPTION_CLAIM].given && strcmp(v[OPTION_CLAIM].text, "none") != 0);
+  if (config->properties.named != 0)
+    return (config->properties.named & OPTIONS_SAFETY) == 0;
+  return config->properties.formulas.is_given || config->properties.invariants.is_given ||
+         config->properties.goals.is_given || config->properties.claim_files.is_given ||
+         config->properties.selects_claim;
 }
 
 /* Looks at why a check that should be violated is so. A model error shows nothing about the
@@ -177,14 +177,15 @@ void expect_judge(const struct plan *p, const struct outcome_claim *result, uint
   struct expectations list = {0};
   bool has_overall = false;
   uint32_t cursor = 0;
-  for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;) {
+  for (const char *value;
+       (value = config_next(p->config->properties.expected, &cursor)) != NULL;) {
     struct outcome_expectation *e = ARENA_PUSH(arena, &list);
     *e = has_name(value) ? of_name(value, result, n, arena)
                          : (struct outcome_expectation){.property = TS_NONE,
                                                         .trail_file = outcome->trail_file,
                                                         .found = outcome->verdict};
     e->expected = verdict_in(value);
-    if (!has_name(value) && e->expected == OUTCOME_VIOLATED && names_target(p->o))
+    if (!has_name(value) && e->expected == OUTCOME_VIOLATED && names_target(p->config))
       examine_violation(e, result, n);
     e->is_met = e->found == e->expected &&
                 !(e->found == OUTCOME_INCONCLUSIVE && clock_stop_requested());

@@ -16,7 +16,7 @@ void external_prepare(const struct plan *p) {
   struct ts_external *external = ts_external(p->loaded->ts);
   if (external == NULL)
     return;
-  external->has_later_searches = p->n_tasks > 1 || options_keep_going(p->o);
+  external->has_later_searches = p->n_tasks > 1 || p->config->limits.keeps_going;
   if (external->reads_input &&
       (p->mode.input == DRIVER_INPUT_MISSING ||
        (p->mode.input == DRIVER_INPUT_SHARED && input_can_be_used_up())))

@@ -18,27 +18,24 @@ bool plan_is_for_queries(const struct plan *p, const struct plan_task *task) {
 
 bool plan_needs_components(const struct plan *p, const struct plan_task *task) {
   return task->claim == TS_NONE && task->query == NULL && task != p->beside_queries &&
-         methods_need_components(p->o);
+         p->config->properties.needs_components;
 }
 
 bool plan_may_reduce_net(const struct plan *p) {
-  static const enum option prevents[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_STORE,
-                                         OPTION_FORGET,     OPTION_RUNS,   OPTION_CHECK,
-                                         OPTION_SELF_CHECK};
-  return !options_any_given(p->o, prevents, COUNT_OF(prevents)) &&
-         loaded_net(p->loaded) != NULL && plan_chooses_methods(p);
+  return p->config->plan.may_reduce_net && loaded_net(p->loaded) != NULL &&
+         plan_chooses_methods(p);
 }
 
 /* The shared search keeps no paths, so a witness needs a search of its own. */
 void net_plan_add_queries(struct plan *p) {
   if (p->queries.n == 0)
     return;
-  if (p->n_invariants > 0 || (p->o->value[OPTION_PROPERTY].number & OPTIONS_DEADLOCK)) {
+  if (p->n_invariants > 0 || (p->config->properties.named & OPTIONS_DEADLOCK)) {
     p->beside_queries = &p->task[p->n_tasks];
     p->task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE};
   }
   if (!plan_may_reduce_net(p)) {
-    if (p->o->value[OPTION_TRAIL].given && !p->o->value[OPTION_QUIET].given &&
+    if (p->config->output.trail != NULL && !p->config->output.is_quiet &&
         p->beside_queries == NULL)
       fputs("note: --trail has no effect: only the automatic plan finds witnesses of queries\n",
             p->o->messages);
@@ -50,7 +47,7 @@ void net_plan_add_queries(struct plan *p) {
   for (struct net_query *query = p->queries.query; query < p->queries.query + p->queries.n;
        query++) {
     query->has_own_search = query->kind <= NET_BOUND &&
-                            ((query->kind != NET_BOUND && p->o->value[OPTION_TRAIL].given) ||
+                            ((query->kind != NET_BOUND && p->config->output.trail != NULL) ||
                              slice_is_useful(&slice, p->queries.model, query));
     if (query->has_own_search)
       p->task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE, .query = query};
@@ -73,7 +70,7 @@ unsigned net_plan_shortcuts(const struct plan *p, const struct plan_task *task) 
     return task->formula != NULL && task->formula->answer == NET_UNKNOWN ? SHORTCUTS_OF_FORMULAS
                                                                          : 0;
   if (!plan_is_for_queries(p, task))
-    return p->n_invariants > 0 || (p->o->value[OPTION_PROPERTY].number & NET_PLAN_GOALS) != 0
+    return p->n_invariants > 0 || (p->config->properties.named & NET_PLAN_GOALS) != 0
                ? SHORTCUTS_OF_VERDICT
                : 0;
   for (const struct net_query *q = p->queries.query; q < p->queries.query + p->queries.n; q++)

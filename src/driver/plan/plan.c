@@ -22,43 +22,42 @@
 #include <string.h>
 
 /* The liveness properties that --property names; 0 if there are none. */
-static uint64_t requested_liveness(const struct options *o) {
-  return o->value[OPTION_PROPERTY].number & (OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS);
+static uint64_t requested_liveness(const struct config *config) {
+  return config->properties.named & (OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS);
 }
 
 /* True if the claim is to be checked. Formulas from the command line always are. The model's
  * claims are too, unless --claim selects others or --property excludes them. */
-static bool is_chosen(const struct options *o, const struct claim *claim) {
-  const uint64_t runs = requested_liveness(o);
-  const bool named = o->value[OPTION_CLAIM].given;
+static bool is_chosen(const struct config *config, const struct claim *claim) {
+  const uint64_t runs = requested_liveness(config);
+  const bool named = config->properties.claims.is_given;
   if (claim->kind == CLAIM_ACCEPTANCE)
-    return (runs & OPTIONS_ACCEPTANCE) != 0 || loaded_implies_acceptance(o);
+    return (runs & OPTIONS_ACCEPTANCE) != 0 || config->properties.implies_acceptance;
   if (claim->kind == CLAIM_PROGRESS)
     return (runs & OPTIONS_PROGRESS) != 0;
   if (claim->is_requested)
     return true;
   if (named)
-    return claim_names_given(o, claim);
-  return !o->value[OPTION_PROPERTY].given || (runs & OPTIONS_ACCEPTANCE) != 0;
+    return claim_names_given(config->properties.claims, claim);
+  return config->properties.named == 0 || (runs & OPTIONS_ACCEPTANCE) != 0;
 }
 
 /* True if the command asks for the safety search, by name or by default. */
 static bool requests_safety(const struct plan *p, uint32_t n_claims) {
-  const struct options *o = p->o;
-  const uint64_t property = o->value[OPTION_PROPERTY].number;
+  const uint64_t property = p->config->properties.named;
   const bool states = (property & ~(uint64_t)(OPTIONS_ACCEPTANCE | OPTIONS_PROGRESS)) != 0;
   if (p->queries.n > 0)
     return p->queries.known->n_open > 0 || n_claims == 0;
   if (n_claims == 0 || states)
     return true;
-  return !o->value[OPTION_PROPERTY].given && !o->value[OPTION_CLAIM].given &&
-         !o->value[OPTION_LTL].given;
+  return p->config->properties.named == 0 && !p->config->properties.claims.is_given &&
+         !p->config->properties.formulas.is_given;
 }
 
 /* Refuses a liveness --property that would hold vacuously because only Promela has the labels
  * for it. Returns the message, or NULL. */
 static const char *refuse_vacuous(const struct plan *p, uint32_t n_claims) {
-  const uint64_t runs = requested_liveness(p->o);
+  const uint64_t runs = requested_liveness(p->config);
   const struct ts_shape *shape = p->loaded->ts->shape;
   bool progress = false;
   for (uint32_t i = 0; i < shape->n_claims; i++)
@@ -78,13 +77,13 @@ static const char *refuse_vacuous(const struct plan *p, uint32_t n_claims) {
 /* The search algorithm for a claim's cycles; NULL if a plain reachability search suffices. */
 static const struct engine *engine_of(const struct plan *p, const struct claim *claim,
                                       uint32_t partitions) {
-  const char *name = p->o->value[OPTION_CYCLES].text;
+  const char *name = p->config->methods.cycles;
   if (claim == NULL || !claim->has_cycles || p->mode.skips_cycles)
     return NULL;
-  const bool by_levels = p->o->value[OPTION_ORDER].given
+  const bool by_levels = p->config->methods.names_order
                              ? (p->search.order.kind->traits & FRONTIER_NUMBERED) != 0
                              : partitions > 0;
-  if (name == NULL || strcmp(name, "auto") == 0)
+  if (name == NULL)
     name = p->search.fairness != SEARCH_UNFAIR || claim_has_premises(claim) ? "scc"
            : by_levels                                                      ? "owcty"
                                                                             : "ndfs";
@@ -125,19 +124,19 @@ static const char *refuse_fairness(const struct plan *p, const struct claim *cla
  * needs levels, and `keeps_bfs` is set for a checkpoint of a release that searched
  * breadth-first. */
 static bool forces_dfs(const struct plan *p) {
-  const struct option_value *v = p->o->value;
+  const struct config *config = p->config;
   return p->is_automatic && p->search.store.kind->sized && !p->loaded->how.legacy.keeps_bfs &&
-         p->ranks == NULL && !v[OPTION_ORDER].given && !v[OPTION_NO_PARENTS].given &&
-         !v[OPTION_MAX_DEPTH].given;
+         p->ranks == NULL && !config->methods.names_order && !config->methods.no_parents &&
+         config->limits.depth == 0;
 }
 
 /* Without --order, chooses an order that the engine supports. The runs of a swarm differ most
  * if they are depth-first. Where pan can make only one search, that has Spin's order. */
 static const struct frontier_kind *order_of(const struct plan *p, const struct engine *engine) {
-  if (p->o->value[OPTION_ORDER].given)
+  if (p->config->methods.names_order)
     return p->search.order.kind;
-  const bool varies = p->threads.is_swarm && !p->o->value[OPTION_NO_PARENTS].given &&
-                      !p->o->value[OPTION_MAX_DEPTH].given;
+  const bool varies =
+      p->threads.is_swarm && !p->config->methods.no_parents && p->config->limits.depth == 0;
   const bool is_as_spin = p->o->is_for_spin && ts_external(p->loaded->ts) != NULL;
   return engine == NULL && (varies || is_as_spin || forces_dfs(p)) ? frontier_by_name("dfs")
                                                                    : methods_order(engine);
@@ -160,15 +159,15 @@ bool plan_has_pairs(const struct plan *p, const struct plan_task *task) {
 /* The implied task reports deadlocks only on request. */
 bool plan_counts_deadlocks(const struct plan *p, const struct plan_task *task,
                            const struct ts_shape *shape) {
-  const struct option_value *v = p->o->value;
-  return (v[OPTION_PROPERTY].number & OPTIONS_DEADLOCK) != 0 ||
-         (shape->deadlock_is_error && !v[OPTION_NO_DEADLOCK].given && !task->is_implied);
+  const struct config *config = p->config;
+  return (config->properties.named & OPTIONS_DEADLOCK) != 0 ||
+         (shape->deadlock_is_error && !config->properties.no_deadlock && !task->is_implied);
 }
 
 /* Under the plan, rank 0 makes the searches that ranks cannot share. */
 static bool stays_in_rank(const struct plan *p, const struct plan_task *task) {
   return p->ranks != NULL &&
-         (options_are_symbolic(p->o) ||
+         (p->config->plan.is_symbolic ||
           (p->is_automatic &&
            (plan_needs_components(p, task) || (p->methods.combination.asked & RULES_SERIAL))));
 }
@@ -176,9 +175,9 @@ static bool stays_in_rank(const struct plan *p, const struct plan_task *task) {
 uint32_t plan_required_partitions(const struct plan *p, const struct plan_task *task) {
   const bool is_sequential = forces_dfs(p) || plan_has_pairs(p, task) ||
                              (p->is_automatic && plan_needs_fairness(p, task));
-  if (is_sequential || stays_in_rank(p, task) || p->o->value[OPTION_RUNS].number > 1)
+  if (is_sequential || stays_in_rank(p, task) || p->config->methods.runs > 1)
     return 0;
-  return p->ranks != NULL ? p->ranks->n : methods_threads(p->o);
+  return p->ranks != NULL ? p->ranks->n : p->config->cores.required;
 }
 
 struct rules_case plan_case(const struct plan *p, const struct plan_task *task,
@@ -199,7 +198,7 @@ struct rules_case plan_case(const struct plan *p, const struct plan_task *task,
   c.asked |= backward ? 0u : RULES_NO_PREDECESSORS;
   c.why_no_predecessors =
       backward || !follows_system ? NULL : loaded_why_no_predecessors(p->loaded);
-  if (options_are_symbolic(p->o))
+  if (p->config->plan.is_symbolic)
     c.why_not_symbolic =
         p->loaded->ts->stepper != NULL ? p->loaded->ts->stepper->obstacle : "it has C code";
   return c;
@@ -280,7 +279,7 @@ static void warn_no_por(const struct plan *p) {
     if (claim == NULL || p->loaded->ts->shape->control == NULL)
       continue;
     const bool counts = !claim->stutter_invariant &&
-                        (!claim_counts_only_errors(claim) || options_keep_going(p->o));
+                        (!claim_counts_only_errors(claim) || p->config->limits.keeps_going);
     if (counts || claim->assumes_fairness)
       fprintf(p->o->messages, "warning: --reduce por leaves nothing out for %s: %s\n",
               claim->description,
@@ -298,13 +297,13 @@ static void note_unused_fairness(const struct plan *p) {
   for (uint32_t i = 0; i < p->n_tasks; i++)
     if (p->task[i].claim != TS_NONE && plan_claim(p, &p->task[i])->has_cycles)
       return;
-  if (p->search.fairness != SEARCH_UNFAIR && !p->o->value[OPTION_QUIET].given)
+  if (p->search.fairness != SEARCH_UNFAIR && !p->config->output.is_quiet)
     fputs("note: --fairness has no effect: no liveness property is checked\n", p->o->messages);
 }
 
 static void note_unused_threads(const struct plan *p) {
-  if (forces_dfs(p) && !p->threads.is_swarm && methods_threads(p->o) > 0 &&
-      !p->o->value[OPTION_QUIET].given)
+  if (forces_dfs(p) && !p->threads.is_swarm && p->config->cores.required > 0 &&
+      !p->config->output.is_quiet)
     fputs("note: a bit store is searched depth-first, on one thread; --order bfs uses all\n",
           p->o->messages);
 }
@@ -328,7 +327,7 @@ static bool implies_safety(struct plan *p) {
     return true;
   if (p->n_invariants == 0 && !may_be_unsafe(p->loaded))
     return false;
-  const bool is_asked = p->n_invariants > 0 || p->o->value[OPTION_LTL].given;
+  const bool is_asked = p->n_invariants > 0 || p->config->properties.formulas.is_given;
   bool counts = is_asked; /* a never claim that can block excludes runs from the check */
   for (uint32_t i = 0; i < p->n_tasks; i++) {
     if (p->task[i].claim == TS_NONE)
@@ -337,7 +336,8 @@ static bool implies_safety(struct plan *p) {
     counts |= c->kind == CLAIM_FORMULA || (c->kind == CLAIM_NEVER && claim_follows_all(c));
   }
   uint32_t cursor = 0;
-  for (const char *value; (value = options_next(p->o, OPTION_EXPECT, &cursor)) != NULL;)
+  for (const char *value;
+       (value = config_next(p->config->properties.expected, &cursor)) != NULL;)
     p->expects_safety |= counts && options_expected_verdict(value) != value;
   for (uint32_t i = 0; i < p->n_tasks && p->n_invariants == 0 && !p->is_automatic; i++) {
     const struct search_options search = required(p, &p->task[i]);
@@ -355,7 +355,7 @@ static const char *choose_tasks(struct plan *p) {
       ARENA_ARRAY(p->loaded->arena, shape->n_claims + 2u + p->queries.n, struct plan_task);
   uint32_t n = 0;
   for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (is_chosen(p->o, &shape->claim[i]) && shape->claim[i].goal == NULL)
+    if (is_chosen(p->config, &shape->claim[i]) && shape->claim[i].goal == NULL)
       n++;
   const bool states = requests_safety(p, n);
   p->task = task;
@@ -365,17 +365,18 @@ static const char *choose_tasks(struct plan *p) {
     task[p->n_tasks++] = (struct plan_task){.claim = TS_NONE};
   net_plan_add_queries(p);
   for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (is_chosen(p->o, &shape->claim[i]))
+    if (is_chosen(p->config, &shape->claim[i]))
       task[p->n_tasks++] = (struct plan_task){.claim = i, .formula = net_plan_formula(p, i)};
   if (n == 0 && shape->n_unchecked == 0)
     p->methods.combination.asked |= RULES_SAFETY_ONLY;
   if (!states && p->beside_queries == NULL)
     p->methods.combination.asked |= RULES_LIVENESS_ONLY;
-  const char *why = claim_names_unknown(p->loaded->arena, p->loaded->ts->shape, p->o);
+  const char *why =
+      claim_names_unknown(p->loaded->arena, p->loaded->ts->shape, p->config->properties.claims);
   if (why == NULL)
     why = refuse_vacuous(p, n);
   if (why == NULL && n == 0 && shape->n_unchecked == 0 &&
-      (requested_liveness(p->o) & OPTIONS_ACCEPTANCE))
+      (requested_liveness(p->config) & OPTIONS_ACCEPTANCE))
     fputs("warning: --property acceptance has no effect: the model has no claim, and no "
           "process can stop at a label accept\n",
           p->o->messages);
@@ -386,7 +387,7 @@ static const char *choose_tasks(struct plan *p) {
     note_unused_fairness(p);
     note_unused_threads(p);
   }
-  if (why == NULL && plan_may_reduce_net(p) && !p->o->value[OPTION_NO_AUDIT].given)
+  if (why == NULL && plan_may_reduce_net(p) && p->config->checks.audits)
     p->samples = net_samples_open(loaded_net(p->loaded)->net, loaded_net(p->loaded)->layout);
   const bool is_implied = why == NULL && !states && implies_safety(p);
   p->n_saved = p->n_tasks + (is_implied ? 1 : 0);
@@ -400,11 +401,7 @@ static const char *choose_tasks(struct plan *p) {
 /* A command that is valid only with --property safety runs with it, after a warning, unless one
  * of its options concerns liveness. */
 static bool may_fall_back(const struct plan *p) {
-  static const enum option prevents[] = {OPTION_PROPERTY, OPTION_LTL,     OPTION_CYCLES,
-                                         OPTION_FAIRNESS, OPTION_QUERIES, OPTION_CHECKPOINT,
-                                         OPTION_RESUME};
-  return !options_any_given(p->o, prevents, COUNT_OF(prevents)) &&
-         !(p->loaded->named & ~(unsigned)REDUCE_POR);
+  return p->config->plan.may_drop_claims && !(p->loaded->named & ~(unsigned)REDUCE_POR);
 }
 
 const char *plan_choose(struct plan *p) {
@@ -412,19 +409,19 @@ const char *plan_choose(struct plan *p) {
   const char *why = choose_tasks(p);
   if (why == NULL || !may_fall_back(p))
     return why;
-  const struct options *typed = p->o;
-  struct options *safety = ARENA_NEW(p->loaded->arena, struct options);
+  const struct config *typed = p->config;
+  struct config *safety = ARENA_NEW(p->loaded->arena, struct config);
   *safety = *typed;
-  safety->value[OPTION_PROPERTY] =
-      (struct option_value){.given = true, .text = "safety", .number = OPTIONS_SAFETY};
+  safety->properties.named = OPTIONS_SAFETY;
+  safety->properties.implies_acceptance = false;
   p->methods.combination.asked = asked;
-  p->o = safety;
+  p->config = safety;
   const bool fine = choose_tasks(p) == NULL;
-  p->o = typed;
+  p->config = typed;
   if (!fine)
     return why;
-  p->omits_claims = !p->o->value[OPTION_CLAIM].given;
-  fprintf(typed->messages, "warning: %s: %s\n",
+  p->omits_claims = !p->config->properties.claims.is_given;
+  fprintf(p->o->messages, "warning: %s: %s\n",
           p->omits_claims ? "the claims of the model are not checked"
                           : "safety is checked as well",
           why);
@@ -438,9 +435,9 @@ const char *plan_omission(const struct plan *p) {
 }
 
 bool plan_allows_restart(const struct plan *plan) {
-  const struct option_value *v = plan->o->value;
-  return v[OPTION_RUNS].number == 1 && plan->methods.pilot.stage == PILOT_NONE &&
-         !v[OPTION_CHECK].given && !v[OPTION_SELF_CHECK].given &&
+  const struct config *config = plan->config;
+  return config->methods.runs == 1 && plan->methods.pilot.stage == PILOT_NONE &&
+         config->checks.named == 0 && !config->checks.of_model &&
          ts_external(plan->loaded->ts) == NULL;
 }
 

@@ -28,7 +28,8 @@ struct plan_threads { /* see threads.h */
 struct plan {
   /* The request, set by the caller. */
   struct driver_mode mode;
-  const struct options *o;
+  const struct options *o; /* as in struct loaded */
+  const struct config *config;
   struct loaded *loaded;
   const char *const *invariant;
   uint32_t n_invariants;
@@ -56,9 +57,7 @@ struct plan {
 
 /* True if the plan is automatic, and no option fixes how it searches. */
 static inline bool plan_chooses_methods(const struct plan *p) {
-  const struct option_value *v = p->o->value;
-  return p->is_automatic && !options_keep_going(p->o) && !v[OPTION_ORDER].given &&
-         !v[OPTION_CYCLES].given && !v[OPTION_REDUCE].given && !v[OPTION_NO_PARENTS].given;
+  return p->is_automatic && p->config->plan.chooses_methods;
 }
 
 #endif

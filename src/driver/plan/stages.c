@@ -22,44 +22,32 @@
 
 #include <string.h>
 
-/* Unless --plan decides, no option may choose a method, and models other than Promela need an
- * explicit property. */
-bool stages_apply(const struct options *o, const struct loaded *l) {
-  static const enum option property[] = {OPTION_PROPERTY, OPTION_INVARIANT, OPTION_LTL,
-                                         OPTION_CLAIM,    OPTION_REACHABLE, OPTION_QUERIES};
-  if (ts_trail_requests(l->ts) != NULL) /* each stage would write these trails again */
-    return false;
-  if (o->value[OPTION_PLAN].given)
-    return o->value[OPTION_PLAN].number == OPTIONS_PLAN_AUTO;
-  if (loaded_is_manual(o))
-    return false;
-  if ((methods_need_components(o) || o->value[OPTION_QUERIES].given) &&
-      o->value[OPTION_CHECKPOINT].given)
+/* True if the plan is the default for this model, as long as no option names a method. Models
+ * other than Promela need an explicit property. */
+static bool is_default(const struct loaded *l) {
+  const struct config *c = &l->config;
+  if ((c->properties.needs_components || c->properties.queries.is_given) &&
+      c->output.checkpoint != NULL)
     return false;
   return strcmp(l->language->name, "promela") == 0 ||
-         ((loaded_is_compiled(l) || loaded_net(l) != NULL) &&
-          options_any_given(o, property, COUNT_OF(property)));
+         ((loaded_is_compiled(l) || loaded_net(l) != NULL) && c->plan.names_property);
 }
 
-enum option stages_displaced_by(const struct options *o, const struct loaded *l) {
-  static const enum option counts[] = {OPTION_KEEP_GOING, OPTION_MAX_ERRORS, OPTION_ALL_TRAILS};
-  struct options without = *o;
-  enum option found = OPTIONS;
-  for (size_t i = 0; i < COUNT_OF(counts); i++) {
-    found = o->value[counts[i]].given ? counts[i] : found;
-    without.value[counts[i]].given = false;
-  }
-  return !stages_apply(o, l) && stages_apply(&without, l) ? found : OPTIONS;
+/* Each stage would write the trails again that embedded C requests. */
+bool stages_apply(const struct loaded *l) {
+  const struct config_plan *asked = &l->config.plan;
+  return ts_trail_requests(l->ts) == NULL && !asked->is_manual &&
+         (asked->is_demanded || is_default(l));
+}
+
+const char *stages_displaced_by(const struct loaded *l) {
+  return ts_trail_requests(l->ts) == NULL && is_default(l) ? l->config.plan.displaced_by : NULL;
 }
 
 bool stages_may_use_sets(const struct plan *p) {
-  static const enum option prevents[] = {OPTION_STORE,      OPTION_FORGET,
-                                         OPTION_MOVE_AFTER, OPTION_MAX_STATES,
-                                         OPTION_MAX_DEPTH,  OPTION_MAX_VISITS};
   const struct ts_stepper *stepper = p->loaded->ts->stepper;
-  return p->o->value[OPTION_ENGINE].number == OPTIONS_ENGINE_AUTO && plan_chooses_methods(p) &&
-         !options_any_given(p->o, prevents, COUNT_OF(prevents)) &&
-         !options_warn_truncation(p->o) && stepper != NULL && stepper->obstacle == NULL;
+  return p->config->plan.may_use_sets && plan_chooses_methods(p) && stepper != NULL &&
+         stepper->obstacle == NULL;
 }
 
 /* ---- reductions ---- */
@@ -99,7 +87,7 @@ static struct plan_obstacle counting_obstacle(const struct claim *claim) {
  * into cycles. */
 bool stages_may_use_closure(const struct plan *p, const struct plan_task *task) {
   const struct claim *claim = plan_claim(p, task);
-  return claim != NULL && claim->closure != NULL && !options_keep_going(p->o) &&
+  return claim != NULL && claim->closure != NULL && !p->config->limits.keeps_going &&
          !(claim->has_cycles && p->mode.skips_cycles);
 }
 
@@ -107,7 +95,7 @@ bool stages_may_use_closure(const struct plan *p, const struct plan_task *task) 
 static struct stages_reductions unfair_reductions(const struct plan *p,
                                                   const struct plan_task *task) {
   const struct loaded *l = p->loaded;
-  struct loaded chosen = {.o = l->o, .how = l->how, .checked = l->checked};
+  struct loaded chosen = {.o = l->o, .config = l->config, .how = l->how, .checked = l->checked};
   struct search_options search = plan_methods(p, task, 0);
   struct rules_case judged = plan_case(p, task, &search);
   judged.asked &= stages_may_use_closure(p, task) ? ~(unsigned)RULES_COUNTS : ~0u;
@@ -124,7 +112,7 @@ static struct stages_reductions unfair_reductions(const struct plan *p,
 struct stages_reductions stages_reductions(const struct plan *p, const struct plan_task *task) {
   const struct loaded *l = p->loaded;
   const struct claim *claim = plan_claim(p, task);
-  if (p->o->value[OPTION_REDUCE].given)
+  if (p->config->methods.reductions.is_given)
     return (struct stages_reductions){0};
   const bool is_fair = plan_needs_fairness(p, task);
   const bool reduces_fairly = p->search.fairness == SEARCH_WEAK && !loaded_keeps_basic(l);
@@ -167,7 +155,7 @@ struct stages_reductions stages_reductions(const struct plan *p, const struct pl
 bool stages_may_probe(const struct plan *p, const struct plan_task *task) {
   if (p->queries.n > 0)
     return plan_may_reduce_net(p) && !plan_is_for_queries(p, task);
-  return plan_chooses_methods(p) && !methods_need_components(p->o);
+  return plan_chooses_methods(p) && !p->config->properties.needs_components;
 }
 
 /* Partial order reduction can follow one process for as long as its states are new, and so bury

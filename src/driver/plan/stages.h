@@ -20,9 +20,9 @@ struct stages_reductions {
 };
 
 /* True if the command gets the automatic plan; the model must be parsed. */
-bool stages_apply(const struct options *, const struct loaded *);
-/* The option that has turned the plan off although it only asks for more output, or OPTIONS. */
-enum option stages_displaced_by(const struct options *, const struct loaded *);
+bool stages_apply(const struct loaded *);
+/* Names the option that has turned the plan off although it only counts errors; or NULL. */
+const char *stages_displaced_by(const struct loaded *);
 /* The task's reductions; none if the command has --reduce. */
 struct stages_reductions stages_reductions(const struct plan *, const struct plan_task *);
 /* True if a reduced search of the task may run the stutter closure of its claim. */

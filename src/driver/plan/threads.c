@@ -6,7 +6,7 @@
  */
 #include "driver/plan/threads.h"
 
-#include "driver/plan/scale.h"
+#include "driver/config/scale.h"
 
 #include "base/bits.h"
 #include "base/machine.h"
@@ -44,9 +44,9 @@ static bool suits_ranks(const struct loaded *l) {
 
 /* The scheduler has a core for each rank on its host, and one more if the job may use it. */
 static struct plan_threads threads_of_ranks(const struct plan *p) {
-  const struct option_value *v = p->o->value;
-  struct plan_threads t = {.n = 1, .is_swarm = v[OPTION_RUNS].number > 1};
-  if (!p->is_automatic || v[OPTION_THREADS].number == 1)
+  const struct config *config = p->config;
+  struct plan_threads t = {.n = 1, .is_swarm = config->methods.runs > 1};
+  if (!p->is_automatic || config->cores.threads == 1)
     return t;
   t.is_automatic = t.are_wanted = true;
   t.n = MIN_OF(ranks_on_host(p->ranks, 0) + 1,
@@ -71,7 +71,7 @@ static bool allows_swarm(const struct plan *p) {
 /* --threads 0 means automatic. Without the option, threads are wanted only if Cairn chooses all
  * methods itself. */
 void threads_choose(struct plan *p) {
-  const struct option_value *v = p->o->value, *asked = &v[OPTION_THREADS];
+  const struct config_cores *asked = &p->config->cores;
   struct plan_threads *t = &p->threads;
   if (p->loaded->ts->is_serial && !(p->ranks != NULL && suits_ranks(p->loaded)))
     p->methods.combination.asked |= RULES_SERIAL;
@@ -79,16 +79,17 @@ void threads_choose(struct plan *p) {
     *t = threads_of_ranks(p);
     return;
   }
-  t->is_automatic = asked->number == 0;
-  t->are_wanted = asked->given ? asked->number != 1 : p->is_automatic;
-  t->n = t->is_automatic ? 1 : (uint32_t)asked->number;
-  if (t->is_automatic && (t->are_wanted || v[OPTION_RESUME].given))
+  t->is_automatic = asked->threads == 0;
+  t->are_wanted = asked->names_threads ? asked->threads != 1 : p->is_automatic;
+  t->n = t->is_automatic ? 1 : asked->threads;
+  if (t->is_automatic && (t->are_wanted || p->config->output.resume != NULL))
     t->n = threads_automatic(budget_limit(p->loaded->budget));
   if (t->is_automatic && t->are_wanted && p->mode.max_cores > 0) {
     t->n = MIN_OF(t->n, p->mode.max_cores);
     atomic_store(p->mode.is_short_of_cores, t->n < count_cpus(machine_cpus("")));
   }
-  t->is_swarm = v[OPTION_RUNS].number > 1 && asked->given && t->are_wanted && allows_swarm(p);
+  t->is_swarm =
+      p->config->methods.runs > 1 && asked->names_threads && t->are_wanted && allows_swarm(p);
 }
 
 /* True if a parallel search breaks a rule that a sequential one does not. Rules about options
@@ -110,13 +111,13 @@ bool threads_are_allowed(const struct plan *p, const struct plan_task *task) {
 }
 
 uint32_t threads_partitions(const struct plan *p, const struct plan_task *task) {
-  const struct option_value *v = p->o->value;
+  const struct config *config = p->config;
   const struct plan_threads *t = &p->threads;
-  if (p->ranks == NULL && (!t->are_wanted || t->n < 2 || v[OPTION_RUNS].number > 1))
+  if (p->ranks == NULL && (!t->are_wanted || t->n < 2 || config->methods.runs > 1))
     return 0;
   const bool is_fair = plan_needs_fairness(p, task);
-  if ((is_fair || plan_has_pairs(p, task)) && (v[OPTION_THREADS].given || p->ranks != NULL) &&
-      !v[OPTION_QUIET].given)
+  if ((is_fair || plan_has_pairs(p, task)) &&
+      (config->cores.names_threads || p->ranks != NULL) && !config->output.is_quiet)
     fprintf(p->o->messages, "note: %s is checked on one thread because of %s\n",
             plan_claim(p, task)->description,
             is_fair                                 ? "--fairness"

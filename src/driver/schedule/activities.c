@@ -4,7 +4,7 @@
 #include "driver/plan/net_plan.h"
 #include "driver/vacuity/vacuity.h"
 
-enum { FROM_START = ACTIVITY_OPENING | ACTIVITY_ROUND };
+enum { FROM_START = ACTIVITY_BEFORE | ACTIVITY_ROUND };
 
 static uint32_t vacuity_shares(const struct activity_slice *s) {
   return s->task == 0 ? activity_all_shares(s->tasks) : 0;
@@ -113,7 +113,7 @@ const struct activity_row activities[] = {
     /* A warning may take as long again as the verdict. */
     {.account = JOB_VACUITY,
      .activity = &activity_vacuity,
-     .phases = ACTIVITY_CLOSING,
+     .phases = ACTIVITY_AFTER,
      .weight = 1},
 
     /* Walks and the solver again, for the CTL and LTL queries about a net, and their

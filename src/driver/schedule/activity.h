@@ -14,11 +14,11 @@
 #include "driver/schedule/bounded.h"
 
 enum activity_phase {
-  ACTIVITY_OPENING = 1,  /* once, before the main searches */
+  ACTIVITY_BEFORE = 1,   /* once, before the main searches */
   ACTIVITY_ROUND = 2,    /* whenever the leader's work has doubled */
   ACTIVITY_SPARE = 4,    /* between the rounds, whenever a core has nothing else to do */
   ACTIVITY_OVERTIME = 8, /* once for each leader, when it has used its share of --time */
-  ACTIVITY_CLOSING = 16  /* once, when the verdict is known */
+  ACTIVITY_AFTER = 16    /* once, when the verdict is known */
 };
 
 struct activity_slice {
@@ -37,7 +37,7 @@ struct activity_slice {
  * the value at which tasks_book() stays. */
 #define ACTIVITY_ENDED UINT64_MAX
 
-/* A row with phases needs `shares`. ACTIVITY_OPENING and ACTIVITY_CLOSING have no leader, so
+/* A row with phases needs `shares`. ACTIVITY_BEFORE and ACTIVITY_AFTER have no leader, so
  * they cannot use waiting.h, and call `run`. The other phases call `choose` if there is one,
  * and otherwise `run`. All others may be NULL. */
 struct activity {

@@ -21,23 +21,23 @@ static struct shortcuts *shortcuts_of(const struct activity_slice *slice) {
 /* They open a task that its first search has left open. All formulas share theirs. */
 static uint32_t shares(const struct activity_slice *slice) {
   const struct plan *plan = slice->sched->plan;
-  const struct option_value *allowed = &plan->o->value[OPTION_SHORTCUTS];
   const struct shortcuts *s = shortcuts_of(slice);
-  if (slice->phase != ACTIVITY_OPENING)
+  if (slice->phase != ACTIVITY_BEFORE)
     return s != NULL && shortcuts_go_on(s, 0) ? activity_all_shares(slice->tasks) : 0;
   if (!(net_plan_shortcuts(plan, &plan->task[slice->task]) & (unsigned)slice->argument))
     return 0;
   if (slice->argument == SHORTCUTS_OF_FORMULAS)
     return of_subject(slice) == NULL &&
-           (!allowed->given ||
-            (allowed->number & (OPTIONS_WALKS | OPTIONS_INVARIANTS | OPTIONS_EQUATION)));
+           (plan->config->nets.shortcuts &
+            (OPTIONS_WALKS | OPTIONS_INVARIANTS | OPTIONS_EQUATION));
   return slice->argument == SHORTCUTS_OF_QUERIES ? plan->queries.known->n_open > 0
                                                  : !slice->tasks->at[slice->task].is_done;
 }
 
 static uint64_t run_walks(const struct activity_slice *slice) {
-  if (slice->phase == ACTIVITY_OPENING) {
-    shortcuts_open(slice->sched->nets, slice->task, (enum shortcuts_subject)slice->argument);
+  if (slice->phase == ACTIVITY_BEFORE) {
+    shortcuts_try_first(slice->sched->nets, slice->task,
+                        (enum shortcuts_subject)slice->argument);
     return 0;
   }
   shortcuts_work(shortcuts_of(slice), SHORTCUTS_WALK, slice->cost);

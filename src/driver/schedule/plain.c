@@ -46,8 +46,8 @@ static bool is_known_large(const struct job_tasks *tasks) {
 }
 
 static uint64_t limit_for_soundness(const struct plan *p, uint32_t task, uint64_t states) {
-  const struct option_value *v = p->o->value;
-  if (!(v[OPTION_PROPERTY].number & OPTIONS_SOUND) ||
+  const struct config *config = p->config;
+  if (!(config->properties.named & OPTIONS_SOUND) ||
       !(net_plan_shortcuts(p, &p->task[task]) & SHORTCUTS_OF_VERDICT))
     return states;
   const struct ts_shape *shape = p->loaded->ts->shape;
@@ -56,7 +56,7 @@ static uint64_t limit_for_soundness(const struct plan *p, uint32_t task, uint64_
 }
 
 static struct attempt_bounds first_bounds(const struct job_tasks *tasks, uint32_t task) {
-  const uint64_t all = scale_first_states(tasks->plan->o);
+  const uint64_t all = tasks->plan->config->plan.first_states;
   struct attempt_bounds b = {.states = all};
   if (!tasks->plan->is_automatic)
     return b;
@@ -87,7 +87,7 @@ static void record_first(struct job_tasks *tasks, uint32_t task, struct job_spen
   TASKS_SET(tasks, task, first, tasks->at[task].is_done ? 0 : spent.work);
   TASKS_SET(tasks, task, first_cost, spent.cost);
   TASKS_SET(tasks, task, first_states,
-            spent.stored < scale_first_states(tasks->plan->o) ? spent.stored : 0);
+            spent.stored < tasks->plan->config->plan.first_states ? spent.stored : 0);
 }
 
 bool plain_search_first(struct scheduler *sched, uint32_t task, struct attempt *const *slot) {
@@ -132,7 +132,7 @@ static bool needs_first(const struct job_tasks *tasks, uint32_t task) {
 /* ---- the activity ---- */
 
 static uint32_t shares(const struct activity_slice *s) {
-  if (s->phase == ACTIVITY_OPENING)
+  if (s->phase == ACTIVITY_BEFORE)
     return needs_first(s->tasks, s->task);
   return continues(s->tasks, s->task) && tasks_may_suspend(s->tasks)
              ? waiting_shares(s->tasks, s->task)

@@ -31,7 +31,7 @@ bool probes_come_first(const struct plan *plan, uint32_t task) {
 static uint32_t shares(const struct activity_slice *s) {
   const struct scheduler *sched = s->sched;
   const struct plan_task *task = &sched->plan->task[s->task];
-  if (s->phase == ACTIVITY_OPENING)
+  if (s->phase == ACTIVITY_BEFORE)
     return probes_come_first(sched->plan, s->task) && tasks_is_pending(sched->tasks, s->task);
   const struct search_options *leader = &sched->tasks->leader->search;
   const bool repeats_leader = s->argument == SEARCH_AS_FIRED &&

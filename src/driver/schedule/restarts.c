@@ -1,7 +1,7 @@
 /* restarts.c - see restarts.h. */
 #include "driver/schedule/restarts.h"
 
-#include "driver/plan/scale.h"
+#include "driver/config/scale.h"
 
 #include "base/bits.h"
 #include "base/clock.h"

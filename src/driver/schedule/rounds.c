@@ -28,7 +28,7 @@ static bool may_serve(const struct scheduler *sched, enum activity_phase phase) 
     return false;
   if (sched->tasks->leader != NULL)
     return !stop_is_due(sched->stop);
-  return phase == ACTIVITY_CLOSING || sched->stop->ended_by == SEARCH_NO_LIMIT;
+  return phase == ACTIVITY_AFTER || sched->stop->ended_by == SEARCH_NO_LIMIT;
 }
 
 static struct activity_slice slice_of(struct scheduler *sched, uint32_t task,
@@ -80,7 +80,7 @@ static double head_start(const struct plan *plan, const struct activity_head *he
                          double earned, const struct round *r) {
   if (r->phase != ACTIVITY_ROUND)
     return 0;
-  const double by_work = head->work * (double)scale_first_states(plan->o) * r->at->rate;
+  const double by_work = head->work * (double)plan->config->plan.first_states * r->at->rate;
   return MIN_OF(head->pace * earned,
                 MIN_OF((double)scale_threshold((uint64_t)head->cost), by_work));
 }
@@ -110,7 +110,7 @@ static void serve_row(struct scheduler *sched, uint32_t task, const struct activ
   if (r->phase == ACTIVITY_ROUND && slice.cost <= spent_by(row, &slice) / SLICE_PART)
     return;
   slices_run(row, &slice, r->at);
-  if (r->phase == ACTIVITY_OPENING)
+  if (r->phase == ACTIVITY_BEFORE)
     cores_update(sched);
   else if (row->activity->wants_cores != NULL)
     cores_assign(sched);

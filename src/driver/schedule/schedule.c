@@ -34,8 +34,8 @@ enum {
   FREED_PART = 4        /* of all ranks, for which a leader begins again */
 };
 
-void schedule_open(struct scheduler *sched) {
-  rounds_hold(sched, (struct round){.phase = ACTIVITY_OPENING});
+void schedule_search_first(struct scheduler *sched) {
+  rounds_hold(sched, (struct round){.phase = ACTIVITY_BEFORE});
 }
 
 void schedule_finish(struct scheduler *sched) {
@@ -46,8 +46,8 @@ void schedule_finish(struct scheduler *sched) {
   assert(tasks_check(sched->tasks) == NULL && session_check(sched->sets) == NULL);
 }
 
-void schedule_close(struct scheduler *sched) {
-  rounds_hold(sched, (struct round){.phase = ACTIVITY_CLOSING, .cost = sched->costs->cost});
+void schedule_test_vacuity(struct scheduler *sched) {
+  rounds_hold(sched, (struct round){.phase = ACTIVITY_AFTER, .cost = sched->costs->cost});
 }
 
 /* ---- one pause ---- */
@@ -98,7 +98,8 @@ static void hold_round(struct leader *l) {
   const struct search_stats *stats = l->stats;
   const struct job_effort *effort = effort_of(l);
   const uint64_t wait =
-      effort->first > 0 ? 0 : bounded_work_to_exceed(scale_first_states(sched->plan->o), stats);
+      effort->first > 0 ? 0
+                        : bounded_work_to_exceed(sched->plan->config->plan.first_states, stats);
   TASKS_SET(l->tasks, l->task, next_round,
             l->work + (wait > 0 ? wait : l->work + effort->first / ROUND_PART + 1));
   if (wait == 0) {

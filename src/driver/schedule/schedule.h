@@ -5,14 +5,15 @@
 
 #include "driver/schedule/scheduler.h"
 
-/* Serves the activities that come before the main searches. */
-void schedule_open(struct scheduler *);
+/* Runs the activities that come before the main searches. A small model is decided here, by the
+ * first search of each task. */
+void schedule_search_first(struct scheduler *);
 /* Runs the task's main search as the leader; `seconds` as in struct job_request. No slice
  * outlasts it. */
 void schedule_lead(struct scheduler *, uint32_t task, double seconds);
 /* Ends the activities after the last main search. */
 void schedule_finish(struct scheduler *);
-/* Serves those that need the verdict. */
-void schedule_close(struct scheduler *);
+/* Runs the activities that need the verdict. */
+void schedule_test_vacuity(struct scheduler *);
 
 #endif

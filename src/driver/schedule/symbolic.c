@@ -5,7 +5,7 @@
  * then keeps cores until it has answered or given up, or runs in the leader's pauses if there
  * is only one. symbolic/state.h has the diagram of its states, which only enter() changes.
  */
-#include "driver/plan/scale.h"
+#include "driver/config/scale.h"
 #include "driver/schedule/activity.h"
 #include "driver/schedule/cpu.h"
 #include "driver/symbolic/session.h"
@@ -199,7 +199,7 @@ static const char *why_open(const struct scheduler *sched, uint32_t task,
 
 static void note_open_tasks(const struct scheduler *sched) {
   const struct plan *plan = sched->plan;
-  if (plan->o->value[OPTION_QUIET].given || sched->stop->ended_by != SEARCH_NO_LIMIT)
+  if (plan->config->output.is_quiet || sched->stop->ended_by != SEARCH_NO_LIMIT)
     return;
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
     const struct claim *claim = plan_claim(plan, &plan->task[i]);
@@ -213,8 +213,8 @@ static void note_open_tasks(const struct scheduler *sched) {
 /* ---- slices ---- */
 
 static uint32_t shares(const struct activity_slice *s) {
-  const bool is_named = options_are_symbolic(s->sched->plan->o);
-  if (s->task > 0 || is_named != (s->phase == ACTIVITY_OPENING) ||
+  const bool is_named = s->sched->plan->config->plan.is_symbolic;
+  if (s->task > 0 || is_named != (s->phase == ACTIVITY_BEFORE) ||
       s->tasks->settings->leads_alone)
     return 0;
   return is_named || stages_may_use_sets(s->sched->plan) ? activity_all_shares(s->tasks) : 0;
@@ -223,7 +223,7 @@ static uint32_t shares(const struct activity_slice *s) {
 /* With cores of its own, a slice only starts the engine. */
 static uint64_t run(const struct activity_slice *s) {
   struct scheduler *sched = s->sched;
-  if (s->phase == ACTIVITY_OPENING) {
+  if (s->phase == ACTIVITY_BEFORE) {
     begin(sched);
     work_to_end(sched);
     note_open_tasks(sched);
@@ -250,7 +250,7 @@ static uint64_t run(const struct activity_slice *s) {
 /* True if it ran beside the leader in the job that wrote the checkpoint. The next round may
  * come after the end of this one. */
 static bool is_resumed(const struct job_sets *sets) {
-  return sets->tasks->leader != NULL && !options_are_symbolic(sets->plan->o) &&
+  return sets->tasks->leader != NULL && !sets->plan->config->plan.is_symbolic &&
          session_has_snapshots(sets);
 }
 
@@ -396,7 +396,7 @@ static void finish(struct scheduler *sched) {
   const bool may_go_on =
       !stop_is_due(sched->stop) && !sched->stop->is_refused &&
       sched->stop->ended_by == SEARCH_NO_LIMIT && sched->sets->state != SETS_UNTRIED &&
-      !options_are_symbolic(sched->plan->o) && session_is_needed(sched->tasks);
+      !sched->plan->config->plan.is_symbolic && session_is_needed(sched->tasks);
   if (may_go_on)
     work_to_end(sched);
   if (may_go_on && sched->sets->state == SETS_YIELDED) {

@@ -21,7 +21,7 @@ static struct net_run run_of(const struct job_sets *sets,
 
 /* The order is that of nets_add_flaws(). */
 static uint32_t flaw_at(const struct plan *plan, const struct net *net, uint32_t position) {
-  const uint64_t property = plan->o->value[OPTION_PROPERTY].number;
+  const uint64_t property = plan->config->properties.named;
   if ((property & OPTIONS_SOUND) && position-- == 0)
     return TS_NO_COMPLETION;
   return (property & OPTIONS_LIVE) && position < net->n_transition_groups

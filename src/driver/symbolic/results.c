@@ -197,7 +197,7 @@ static bool drop_units(struct job_sets *sets) {
   const struct net_model *net = loaded_net(sets->session->variant->loaded);
   if (net == NULL || net->net->n_nested_units == 0 || sets->saved.ignores_units)
     return false;
-  if (!sets->plan->o->value[OPTION_QUIET].given)
+  if (!sets->plan->config->output.is_quiet)
     fputs("note: a unit that the file declares (NUPN) can hold two tokens, so the units are "
           "ignored\n",
           sets->plan->o->messages);

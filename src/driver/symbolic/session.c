@@ -156,7 +156,7 @@ static void nets_add_queries(const struct job_tasks *tasks, struct session *s) {
                                                .condition = of_query(conditions_of(s), q, i),
                                                .omits_path =
                                                    !query_traits[query->kind].has_path ||
-                                                   !tasks->plan->o->value[OPTION_TRAIL].given};
+                                                   tasks->plan->config->output.trail == NULL};
     if (question.condition != NULL || query->kind != NET_BOUND)
       session_add(
           s, question,
@@ -180,7 +180,7 @@ static void nets_restate(struct session *s, uint32_t question) {
 /* Asks what the task demands beside safety: soundness, liveness or reversibility. The first
  * question has the flaws that need a path. */
 static void nets_add_flaws(const struct plan *plan, struct session *s, uint32_t task) {
-  const uint64_t property = plan->o->value[OPTION_PROPERTY].number;
+  const uint64_t property = plan->config->properties.named;
   const struct net_conditions c = conditions_of(s);
   struct ts_condition *list = property & OPTIONS_REVERSIBLE
                                   ? possibly(c, stepper_join(c.arena, TS_INITIAL, NULL))
@@ -281,8 +281,7 @@ void session_inform(struct job_sets *sets) {
 
 /* True if the plan chooses the reductions, and the user accepts those of this engine. */
 static bool may_abstract(const struct plan *plan) {
-  return plan->is_automatic && !plan->o->value[OPTION_REDUCE].given &&
-         !plan->o->value[OPTION_NO_ABSTRACTION].given && plan->loaded->model != NULL;
+  return plan->is_automatic && plan->config->plan.may_abstract && plan->loaded->model != NULL;
 }
 
 /* The variant has the reductions that all its tasks allow without admitting more runs. */
@@ -384,7 +383,7 @@ static void offer_snapshots(struct job_sets *sets, struct session *s) {
 
 static bool open_engine(struct job_sets *sets) {
   const struct plan *plan = sets->plan;
-  const bool is_tentative = !options_are_symbolic(plan->o);
+  const bool is_tentative = !plan->config->plan.is_symbolic;
   struct session *s = ARENA_NEW(plan->loaded->arena, struct session);
   struct variant *v = variants_take(sets->tasks->variants, key_of(sets), NULL);
   if (v == NULL)
@@ -392,22 +391,20 @@ static bool open_engine(struct job_sets *sets) {
   s->variant = v;
   const struct loaded *l = v->loaded;
   if (v->profile == NULL)
-    v->profile = profile_open(l->ts->shape, l->budget, plan->o->value[OPTION_PROFILE].given);
+    v->profile = profile_open(l->ts->shape, l->budget, plan->config->output.has_profile);
   if (sets->saved.ignores_units)
     l->ts->stepper = net_stepper(loaded_net(l), false);
   s->options = sets_options(plan, l);
-  s->options.errors_are_limits = loaded_net(l) != NULL &&
-                                 !plan->o->value[OPTION_TOKEN_BITS].given &&
+  s->options.errors_are_limits = loaded_net(l) != NULL && !plan->config->nets.has_fixed_bits &&
                                  loaded_net(l)->counter_bits < WIDEN_MAX_BITS;
   s->options.is_tentative = is_tentative;
   /* An abstraction may hide a vacuous pass. */
-  s->options.abstracts = may_abstract(plan) && !plan->o->value[OPTION_FAIL_VACUOUS].given &&
+  s->options.abstracts = may_abstract(plan) && !plan->config->properties.fails_if_vacuous &&
                          !sets->tasks->settings->distrusts_abstraction;
   s->options.zeroes = may_abstract(plan) && !sets->tasks->settings->distrusts_abstraction;
   s->options.fairness = plan->search.fairness;
-  s->options.is_audited = !plan->o->value[OPTION_NO_AUDIT].given;
-  s->options.profile =
-      !is_tentative || plan->o->value[OPTION_PROFILE].given ? v->profile : NULL;
+  s->options.is_audited = plan->config->checks.audits;
+  s->options.profile = !is_tentative || plan->config->output.has_profile ? v->profile : NULL;
   add_questions(sets, s);
   offer_snapshots(sets, s);
   sets->engine =

@@ -197,7 +197,7 @@ static bool search_plain(struct tests *t) {
   struct search_options options = methods_of(t);
   options.order = (struct search_order_options){.kind = frontier_by_name("dfs"),
                                                 .siblings = SEARCH_SHUFFLED};
-  options.limit.states = scale_first_states(t->sets->plan->o);
+  options.limit.states = t->sets->plan->config->plan.first_states;
   if (search(t, options))
     return true;
   options.order = methods_of(t).order;
@@ -213,7 +213,7 @@ static bool search_reduced(struct tests *t) {
   struct search_options options = methods_of(t);
   options.limit.states =
       STATES_FACTOR * MIN_OF(t->sets->costs->totals.states, INT32_MAX) + MIN_STATES;
-  if (plan->o->value[OPTION_REDUCE].given) {
+  if (plan->config->methods.reductions.is_given) {
     r.of_model = plan->loaded->reductions;
     r.kind = plan->loaded->wants_control ? reductions_automatic() : NULL;
   }
@@ -319,12 +319,11 @@ bool conditions_test(const struct job_sets *sets, struct outcome_vacuity *out, u
   struct tests *t = ARENA_NEW(l->arena, struct tests);
   volatile bool is_complete = false;
   jmp_buf out_of_memory;
-  *t = (struct tests){.sets = sets,
-                      .out = out,
-                      .premises = TS_NONE,
-                      .cost_left = l->o->value[OPTION_FAIL_VACUOUS].given
-                                       ? UINT64_MAX
-                                       : MAX_OF(cost, MIN_COST)};
+  *t = (struct tests){
+      .sets = sets,
+      .out = out,
+      .premises = TS_NONE,
+      .cost_left = l->config.properties.fails_if_vacuous ? UINT64_MAX : MAX_OF(cost, MIN_COST)};
   jmp_buf *const outer = arena_guard(l->arena, &out_of_memory);
   if (setjmp(out_of_memory) == 0)
     is_complete = test_all(t, client);

@@ -229,9 +229,9 @@ void vacuity_test(const struct job_sets *sets, uint64_t cost, struct outcome_vac
   struct findings f = {
       .sets = sets, .tasks = tasks, .l = tasks->plan->loaded, .out = out, .cost = cost};
   jmp_buf out_of_memory;
-  *out = (struct outcome_vacuity){.fails = o->value[OPTION_FAIL_VACUOUS].given};
+  *out = (struct outcome_vacuity){.fails = tasks->plan->config->properties.fails_if_vacuous};
   if (o->is_for_spin || tasks->plan->queries.n > 0 ||
-      (o->value[OPTION_WARN].number & OPTIONS_WARN_NO_VACUITY))
+      tasks->plan->config->properties.skips_vacuity)
     return;
   out->is_complete = true;
   if (setjmp(out_of_memory) == 0) {

@@ -1,5 +1,6 @@
-/* runner.c - the order in which the tasks get their main searches. If searches cannot run in
- * the pauses of one another, a time limit is divided between them. */
+/* searching.c - the third stage: the order in which the tasks get their searches. If searches
+ * cannot run in the pauses of one another, a time limit is divided between them. See state.h.
+ */
 #include "driver/state.h"
 
 #include "driver/checkpoint/resume.h"
@@ -104,7 +105,8 @@ static void resume_search(struct scheduler *sched, uint32_t task, enum plan_stag
   const struct options *o = sched->plan->o;
   if (stage == PLAN_MAIN)
     tasks_set_partitions(sched->tasks, task, sched->checkpoint->partitions);
-  if (why == NULL && options_are_symbolic(o) && !o->value[OPTION_QUIET].given)
+  if (why == NULL && sched->plan->config->plan.is_symbolic &&
+      !sched->plan->config->output.is_quiet)
     fputs("note: resuming the explicit search of a property that was not decided on sets\n",
           o->messages);
   if (why != NULL)
@@ -117,7 +119,7 @@ static void resume_search(struct scheduler *sched, uint32_t task, enum plan_stag
 
 /* A search that was saved under --engine symbolic is one that this engine has left over. */
 static bool is_left_to_sets(const struct scheduler *sched, uint32_t task) {
-  return options_are_symbolic(sched->plan->o) && !sched->sets->saved.came_first &&
+  return sched->plan->config->plan.is_symbolic && !sched->sets->saved.came_first &&
          session_may_answer(sched->tasks, task);
 }
 
@@ -142,7 +144,7 @@ static void resume(struct scheduler *sched) {
       job_refuse(sched->job, why);
   } else if (job_file_take(sched->job, sched->sets, &task, &stage)) {
     const bool uses_sets =
-        options_are_symbolic(sched->plan->o) || stages_may_use_sets(sched->plan);
+        sched->plan->config->plan.is_symbolic || stages_may_use_sets(sched->plan);
     if (!uses_sets || !session_is_needed(sched->tasks))
       session_drop_snapshots(sched->sets);
     if (task == TS_NONE || is_left_to_sets(sched, task))
@@ -154,18 +156,34 @@ static void resume(struct scheduler *sched) {
     sched->stop->ended_by = stop_is_due(sched->stop) ? stop_reason(sched->stop) : SEARCH_MEMORY;
 }
 
-bool runner_run(struct scheduler *sched) {
+/* True if all ranks have the same build, options, model and checkpoint. */
+static bool compare_ranks(struct driver *d) {
+  struct cluster_failure failure = {0};
+  if (d->plan.ranks == NULL)
+    return true;
+  cluster_broadcast(d->plan.ranks, &(struct cluster_command){.verb = CLUSTER_COMPARE,
+                                                             .identity = d->identity});
+  if (cluster_agree(d->plan.ranks, &failure))
+    return true;
+  loaded_fail(&d->loaded, (int)failure.status, "%s", failure.why);
+  return driver_fail_as_loader(d);
+}
+
+bool driver_search(struct driver *d) {
+  struct scheduler *sched = &d->scheduler;
+  if (!compare_ranks(d))
+    return false;
   job_open(sched->job);
   cpu_open(&sched->cpu);
   sched->job->checkpoint->put_job = job_file_put;
   sched->job->checkpoint->context = sched->sets;
   if (sched->checkpoint->resume != NULL)
     resume(sched);
-  if (job_file_omits_last(sched->job) && !sched->plan->o->value[OPTION_QUIET].given)
+  if (job_file_omits_last(sched->job) && !sched->plan->config->output.is_quiet)
     fputs("note: --expect adds a search for assertions, which is not checkpointed; "
           "--property safety makes it one that is\n",
           sched->plan->o->messages);
-  schedule_open(sched);
+  schedule_search_first(sched);
   for (uint32_t failures = UINT32_MAX; failures != sched->job->n_failures;) {
     failures = sched->job->n_failures; /* a failed audit may reopen tasks */
     search_all_main(sched);
