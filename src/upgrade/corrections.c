@@ -11,73 +11,28 @@
 
 #include <string.h>
 
-/* ---- parts of a model ---- */
-
-static bool any_guard(const struct ir_model *model, bool (*holds)(const struct ir_expr *)) {
-  for (uint32_t i = 0; i < model->n_processes; i++)
-    for (uint32_t k = 0; k < model->process[i]->n_edges; k++)
-      if (model->process[i]->edge[k].guard != NULL && holds(model->process[i]->edge[k].guard))
-        return true;
-  return false;
-}
-
-static bool any_process(const struct ir_model *model,
-                        bool (*holds)(const struct ir_process *)) {
-  for (uint32_t i = 0; i < model->n_processes; i++)
-    if (holds(model->process[i]))
-      return true;
-  return false;
-}
-
-/* Likewise for the templates that some step runs. */
-static bool any_run(const struct ir_model *m, bool (*holds)(const struct ir_process *)) {
-  for (uint32_t i = 0; i < m->n_processes; i++)
-    for (const struct ir_edge *e = m->process[i]->edge;
-         e < m->process[i]->edge + m->process[i]->n_edges; e++)
-      for (uint32_t k = 0; k < e->n_effects; k++)
-        if (e->effect[k].kind == IR_RUN && holds(e->effect[k].process))
-          return true;
-  return false;
-}
-
-static bool any_start(const struct ir_process *p,
-                      bool (*holds)(const struct ir_expr *, const void *)) {
-  for (uint32_t i = 0; i < p->n_starts; i++)
-    if (p->start[i].value != NULL && ir_any_subexpr(p->start[i].value, holds, NULL))
-      return true;
-  return false;
-}
-
 /* ---- values that were not evaluated ---- */
 
 /* `_ = e` is also represented as a print. */
-static bool has_failing_print(const struct ir_edge *edge) {
-  for (uint32_t k = 0; k < edge->n_effects; k++) {
-    const struct ir_effect *e = &edge->effect[k];
-    for (uint32_t i = 0; e->kind == IR_PRINT && i < e->n_arguments; i++)
-      if (ir_may_fail(e->argument[i]))
-        return true;
+static bool has_failing_print(const struct ir_process *p) {
+  for (uint32_t n = 0; n < p->n_edges; n++) {
+    const struct ir_edge *edge = ir_original_edge(p, n);
+    for (uint32_t k = 0; k < edge->n_effects; k++)
+      for (uint32_t i = 0; edge->effect[k].kind == IR_PRINT && i < edge->effect[k].n_arguments;
+           i++)
+        if (ir_may_fail(edge->effect[k].argument[i]))
+          return true;
   }
   return false;
 }
 
-static bool has_failing_start(const struct ir_process *p) {
-  for (uint32_t i = 0; i < p->n_starts; i++)
-    if (p->start[i].value != NULL && ir_may_fail(p->start[i].value))
-      return true;
-  return false;
-}
-
-/* True if an initial value or the argument of a print may fail to evaluate. */
-static bool has_dropped_value(const struct saved_search *s) {
-  const struct ir_model *model = s->model;
-  for (uint32_t i = 0; i < model->n_active; i++)
-    if (has_failing_start(model->active[i]))
-      return true;
-  for (uint32_t i = 0; i < model->n_processes; i++)
-    for (uint32_t k = 0; k < model->process[i]->n_edges; k++)
-      if (has_failing_print(ir_original_edge(model->process[i], k)))
+static bool has_failing_start(const struct saved_search *s) {
+  for (uint32_t i = 0; i < s->model->n_active; i++) {
+    const struct ir_process *p = s->model->active[i];
+    for (uint32_t k = 0; k < p->n_starts; k++)
+      if (p->start[k].value != NULL && ir_may_fail(p->start[k].value))
         return true;
+  }
   return false;
 }
 
@@ -103,10 +58,6 @@ static bool computes_with_index(const struct ir_expr *e, const struct ir_expr *g
 
 static bool is_computed(const struct ir_expr *guard) {
   return computes_with_index(guard, guard);
-}
-
-static bool has_computed_index(const struct saved_search *s) {
-  return any_guard(s->model, is_computed);
 }
 
 /* ---- guards that may fail ---- */
@@ -145,10 +96,8 @@ static void note_folded_error(void *folding, struct ir_expr *e) {
   f->is_found |= is_folded_error(f, e);
 }
 
-static bool has_failing_guard(const struct saved_search *s) {
+static bool has_folded_error(const struct saved_search *s) {
   const struct ir_model *m = s->model;
-  if (any_guard(m, has_partial))
-    return true;
   struct folding f = {.constants = m->has_instances ? instance_constants(m) : NULL};
   for (; f.number < m->n_slots; f.number++)
     for (uint32_t k = 0; k < m->slot[f.number].n_instances; k++) {
@@ -159,6 +108,14 @@ static bool has_failing_guard(const struct saved_search *s) {
 }
 
 /* ---- initial values ---- */
+
+static bool any_start(const struct ir_process *p,
+                      bool (*holds)(const struct ir_expr *, const void *)) {
+  for (uint32_t i = 0; i < p->n_starts; i++)
+    if (p->start[i].value != NULL && ir_any_subexpr(p->start[i].value, holds, NULL))
+      return true;
+  return false;
+}
 
 static bool has_initial_value(const struct ir_expr *e, const void *unused) {
   (void)unused;
@@ -174,10 +131,6 @@ static bool starts_from_variable(const struct ir_process *p) {
   return any_start(p, has_initial_value);
 }
 
-static bool has_copied_start(const struct saved_search *s) {
-  return any_process(s->model, starts_from_variable);
-}
-
 /* True of what denotes other data when another process evaluates it. */
 static bool depends_on_process(const struct ir_expr *e, const void *unused) {
   (void)unused;
@@ -187,10 +140,6 @@ static bool depends_on_process(const struct ir_expr *e, const void *unused) {
 
 static bool starts_from_shared(const struct ir_process *p) {
   return any_start(p, depends_on_process);
-}
-
-static bool runs_with_shared(const struct saved_search *s) {
-  return any_run(s->model, starts_from_shared);
 }
 
 /* ---- channels ---- */
@@ -245,16 +194,8 @@ static bool tests_send(const struct ir_process *p) {
   return false;
 }
 
-static bool tests_rendezvous(const struct saved_search *s) {
-  return has_rendezvous(s) && any_process(s->model, tests_send);
-}
-
 static bool begins_with_receive(const struct ir_process *p) {
   return has_operation(p, p->initial, false);
-}
-
-static bool runs_receiver(const struct saved_search *s) {
-  return has_rendezvous(s) && any_run(s->model, begins_with_receive);
 }
 
 static bool meets_started(const struct saved_search *s) {
@@ -271,20 +212,12 @@ static bool is_provided(const struct ir_process *p) {
   return p->provided != NULL;
 }
 
-static bool has_provided(const struct saved_search *s) {
-  return any_process(s->model, is_provided);
-}
-
 static bool reads_status(const struct saved_search *s) {
   return s->model->status_use.source != NULL;
 }
 
 static bool ends_with_variables(const struct ir_process *p) {
   return p->can_end && p->n_variables > 0;
-}
-
-static bool runs_ending(const struct saved_search *s) {
-  return any_run(s->model, ends_with_variables);
 }
 
 static bool has_empty_choice(const struct saved_search *s) {
@@ -309,7 +242,7 @@ static bool shares_synchronously(const struct saved_search *s) {
 /* ---- properties ---- */
 
 static unsigned reductions_of(const struct saved_search *s) {
-  return (s->uses_por ? REDUCE_POR : 0u) | (s->model == NULL ? 0 : s->model->reductions);
+  return (s->uses_por ? REDUCE_POR : 0u) | s->model->reductions;
 }
 
 static bool has_claim(const struct saved_search *s) {
@@ -347,98 +280,125 @@ static bool has_untested_c(const struct saved_search *s) {
 /* ---- the table ---- */
 
 enum scope {
-  MODEL,     /* nothing in the file applies to an affected model */
-  SEARCH,    /* the affected searches start again */
-  CONFIRMED, /* they go on under the old rules; see old_checkpoint_has_old_rules() */
+  MODEL,    /* nothing in the file applies to an affected model */
+  SEARCH,   /* the affected searches start again */
+  CONFIRMED /* they go on under the old rules; see old_checkpoint_has_old_rules() */
 };
 
-enum { ANY_REDUCTION = REDUCE_ALL | REDUCE_STAY };
+enum { ALWAYS = 0, POR = REDUCE_POR, REDUCED = REDUCE_ALL | REDUCE_STAY };
 
 struct correction {
   enum scope scope;
   /* The last checkpoint format whose writers all lacked it. If this is 0, a writer lacked it
    * unless the file lists its revision. */
   uint32_t format;
-  /* NULL: the front end has entered the revision in ir_model.revised. */
-  bool (*affects)(const struct saved_search *);
+  unsigned under;      /* enum ts_reduction: it matters only with one of these; or ALWAYS */
   const char *feature; /* ends the sentence "could miss errors under" */
   unsigned revision;   /* enum ir_revision, or 0 */
-  unsigned under;      /* enum ts_reduction: it matters only with one of these; 0: always */
-  bool covers_all;     /* nets and models in C, which have no IR, are tested too */
+  /* What it affects. A row may have `search` and one other test, which must then both hold.
+   * Without a test, it affects the models that have the revision in ir_model.revised. */
+  bool (*search)(const struct saved_search *);
+  bool (*process)(const struct ir_process *); /* holds for some template */
+  bool (*run)(const struct ir_process *);     /* for some template that a step runs */
+  bool (*guard)(const struct ir_expr *);      /* for some guard */
 };
 
-#define POR "partial order reduction with "
+#define POR_WITH "partial order reduction with "
 
 /* The first row that applies is reported. tests/compat/README.md describes the revisions. */
 static const struct correction corrections[] = {
     {CONFIRMED, 14, .revision = IR_REVISION_1},
-    {MODEL, 25, NULL, "its rules of Promela", .revision = IR_REVISION_2},
-    {MODEL, 27, NULL, "its rules of Promela", .revision = IR_REVISION_3},
-    {MODEL, 29, NULL, "its rules of Promela", .revision = IR_REVISION_4},
-    {MODEL, 0, NULL, "its rules of Promela", .revision = IR_REVISION_5},
-    {MODEL, 0, NULL, "its rules of Promela", .revision = IR_REVISION_6},
-    {MODEL, 0, has_indirect_header, "an #include with a macro, a comment or a continued line",
-     .revision = IR_REVISION_6, .covers_all = true},
-    {MODEL, 0, has_untested_c, "its rules for embedded C", .revision = 0},
+    {MODEL, 25, ALWAYS, "its rules of Promela", .revision = IR_REVISION_2},
+    {MODEL, 27, ALWAYS, "its rules of Promela", .revision = IR_REVISION_3},
+    {MODEL, 29, ALWAYS, "its rules of Promela", .revision = IR_REVISION_4},
+    {MODEL, 0, ALWAYS, "its rules of Promela", .revision = IR_REVISION_5},
+    {MODEL, 0, ALWAYS, "its rules of Promela", .revision = IR_REVISION_6},
+    {MODEL, 0, ALWAYS, "an #include with a macro, a comment or a continued line",
+     .revision = IR_REVISION_6, .search = has_indirect_header},
+    {MODEL, 0, ALWAYS, "its rules for embedded C", .search = has_untested_c},
     {CONFIRMED, 0, .revision = IR_REVISION_7},
 
-    {SEARCH, 17, has_claim, POR "a claim", .under = REDUCE_POR, .covers_all = true},
-    {SEARCH, 17, has_exclusive, POR "'xr' or 'xs'", .under = REDUCE_POR},
-    {SEARCH, 17, has_provided, "'provided'", .under = 0},
-    {SEARCH, 17, reads_status, "enabled()", .under = 0},
-    {SEARCH, 17, has_dropped_value, "initial values, prints or '_ =' that may fail",
-     .under = 0},
-    {SEARCH, 19, has_computed_index, POR "a guard that computes with an index",
-     .under = REDUCE_POR},
-    {SEARCH, 23, has_priority_in_option, "priorities in an option", .under = 0},
-    {SEARCH, 23, reads_status, "reductions with enabled(), pc_value() or _p",
-     .under = ANY_REDUCTION},
-    {SEARCH, 23, reduces_failing_claim,
-     "reductions with a never claim whose conditions may fail", .under = 0},
-    {SEARCH, 23, has_empty_choice, "a choice in a d_step whose options are all false",
-     .under = 0},
-    {SEARCH, 23, has_indexed_exclusive, "'xr' or 'xs' with a variable index", .under = 0},
-    {SEARCH, 23, has_copied_start,
+    {SEARCH, 17, POR, POR_WITH "a claim", .search = has_claim},
+    {SEARCH, 17, POR, POR_WITH "'xr' or 'xs'", .search = has_exclusive},
+    {SEARCH, 17, ALWAYS, "'provided'", .process = is_provided},
+    {SEARCH, 17, ALWAYS, "enabled()", .search = reads_status},
+    {SEARCH, 17, ALWAYS, "initial values, prints or '_ =' that may fail",
+     .search = has_failing_start},
+    {SEARCH, 17, ALWAYS, "initial values, prints or '_ =' that may fail",
+     .process = has_failing_print},
+    {SEARCH, 19, POR, POR_WITH "a guard that computes with an index", .guard = is_computed},
+    {SEARCH, 23, ALWAYS, "priorities in an option", .search = has_priority_in_option},
+    {SEARCH, 23, REDUCED, "reductions with enabled(), pc_value() or _p",
+     .search = reads_status},
+    {SEARCH, 23, ALWAYS, "reductions with a never claim whose conditions may fail",
+     .search = reduces_failing_claim},
+    {SEARCH, 23, ALWAYS, "a choice in a d_step whose options are all false",
+     .search = has_empty_choice},
+    {SEARCH, 23, ALWAYS, "'xr' or 'xs' with a variable index", .search = has_indexed_exclusive},
+    {SEARCH, 23, REDUCE_DEAD,
      "dead variable reduction with an initial value that reads a variable",
-     .under = REDUCE_DEAD},
-    {SEARCH, 23, has_unknown_receive, POR "a receive from a variable channel",
-     .under = REDUCE_POR},
-    {SEARCH, 23, has_failing_guard, POR "a guard that may fail", .under = REDUCE_POR},
-    {SEARCH, 23, tests_rendezvous, POR "'else' or 'unless' beside a send", .under = REDUCE_POR},
-    {SEARCH, 23, runs_with_shared,
+     .process = starts_from_variable},
+    {SEARCH, 23, POR, POR_WITH "a receive from a variable channel",
+     .search = has_unknown_receive},
+    {SEARCH, 23, POR, POR_WITH "a guard that may fail", .guard = has_partial},
+    {SEARCH, 23, POR, POR_WITH "a guard that may fail", .search = has_folded_error},
+    {SEARCH, 23, POR, POR_WITH "'else' or 'unless' beside a send", .search = has_rendezvous,
+     .process = tests_send},
+    {SEARCH, 23, POR | REDUCE_MERGE,
      "reductions with 'run' and an initial value that reads shared data",
-     .under = REDUCE_POR | REDUCE_MERGE},
-    {SEARCH, 23, runs_receiver, "reductions with 'run' of a process that begins with a receive",
-     .under = REDUCE_POR | REDUCE_MERGE},
-    {SEARCH, 23, runs_ending, POR "'run' of a process that ends", .under = REDUCE_POR},
-    {SEARCH, 27, shares_synchronously, "dead variable reduction in a synchronous system",
-     .under = REDUCE_DEAD},
-    {SEARCH, 25, meets_started, POR "'run' and a rendezvous in one step", .under = REDUCE_POR},
-    {SEARCH, 25, may_stall, "statement merging with priorities", .under = 0},
+     .run = starts_from_shared},
+    {SEARCH, 23, POR | REDUCE_MERGE,
+     "reductions with 'run' of a process that begins with a receive", .search = has_rendezvous,
+     .run = begins_with_receive},
+    {SEARCH, 23, POR, POR_WITH "'run' of a process that ends", .run = ends_with_variables},
+    {SEARCH, 27, REDUCE_DEAD, "dead variable reduction in a synchronous system",
+     .search = shares_synchronously},
+    {SEARCH, 25, POR, POR_WITH "'run' and a rendezvous in one step", .search = meets_started},
+    {SEARCH, 25, ALWAYS, "statement merging with priorities", .search = may_stall},
 };
+
+static bool affects_process(const struct correction *c, const struct ir_process *p) {
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *e = &p->edge[i];
+    if (c->guard != NULL && e->guard != NULL && c->guard(e->guard))
+      return true;
+    for (uint32_t k = 0; c->run != NULL && k < e->n_effects; k++)
+      if (e->effect[k].kind == IR_RUN && c->run(e->effect[k].process))
+        return true;
+  }
+  return c->process != NULL && c->process(p);
+}
 
 static bool applies(const struct correction *c, const struct saved_search *s) {
   const bool is_lacking =
       c->format != 0 ? s->writer->format <= c->format : !(s->writer->revisions & c->revision);
-  if (!is_lacking || (s->model == NULL && !c->covers_all) ||
-      (c->under != 0 && !(c->under & reductions_of(s))))
+  if (!is_lacking || (c->under != ALWAYS && !(c->under & reductions_of(s))) ||
+      (c->search != NULL && !c->search(s)))
     return false;
-  return c->affects != NULL ? c->affects(s) : (s->model->revised & c->revision) != 0;
+  if (c->process == NULL && c->run == NULL && c->guard == NULL)
+    return c->search != NULL || (s->model->revised & c->revision) != 0;
+  for (uint32_t i = 0; i < s->model->n_processes; i++)
+    if (affects_process(c, s->model->process[i]))
+      return true;
+  return false;
 }
 
-static const char *first_feature(enum scope scope, const struct saved_search *s) {
+/* The tests see an empty IR for a net or a model in C. */
+static const char *first_feature(enum scope scope, struct saved_search s) {
+  struct ir_model empty = {0};
+  s.model = s.model == NULL ? &empty : s.model;
   for (uint32_t i = 0; i < COUNT_OF(corrections); i++)
-    if (corrections[i].scope == scope && applies(&corrections[i], s))
+    if (corrections[i].scope == scope && applies(&corrections[i], &s))
       return corrections[i].feature;
   return NULL;
 }
 
 const char *corrections_of_model(const struct saved_search *s) {
-  return first_feature(MODEL, s);
+  return first_feature(MODEL, *s);
 }
 
 const char *corrections_of_search(const struct saved_search *s) {
-  return first_feature(SEARCH, s);
+  return first_feature(SEARCH, *s);
 }
 
 unsigned corrections_revisions(void) {

@@ -13,7 +13,7 @@
 /* What the writer of a checkpoint had. */
 struct checkpoint_writer {
   uint32_t format;
-  unsigned revisions; /* enum ir_revision: those that the format does not tell */
+  unsigned revisions; /* enum ir_revision: those that the format does not imply */
   bool has_tested_c;  /* whether the states depend on the memory of embedded C */
   /* Parts that early formats lack: */
   bool has_job;        /* the section of the whole job */

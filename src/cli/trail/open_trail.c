@@ -276,23 +276,24 @@ static bool out_of_memory(struct open_trail *s) {
   return loaded_fail(s->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
 }
 
-static bool is_given(const struct options *o, const char *word) {
-  for (uint32_t i = 0; i < o->n_given; i++) {
-    const char *name = options_entry(o->given[i].option)->name;
-    if (strncmp(word, name, strlen(name)) == 0 &&
-        (word[strlen(name)] == '=' || word[strlen(name)] == '\0'))
-      return true;
-  }
-  return false;
+/* The option that a word "NAME" or "NAME=VALUE" of the trail sets, or OPTIONS. */
+static enum option option_of(const char *word) {
+  const size_t length = strcspn(word, "=");
+  enum option i = 0;
+  while (i < OPTIONS && (strlen(options_entry(i)->name) != length ||
+                         memcmp(options_entry(i)->name, word, length) != 0))
+    i++;
+  return i;
 }
 
-static bool is_model_option(const char *word) {
-  size_t length = strcspn(word, "=");
-  for (uint32_t i = 0; i < OPTIONS; i++) {
-    const struct option_entry *e = options_entry((enum option)i);
-    if (strlen(e->name) == length && memcmp(e->name, word, length) == 0)
-      return (e->commands & OPTIONS_MODEL) != 0;
-  }
+static bool is_model_option(enum option option) {
+  return option < OPTIONS && (options_entry(option)->commands & OPTIONS_MODEL) != 0;
+}
+
+static bool is_given(const struct options *o, enum option option) {
+  for (uint32_t i = 0; i < o->n_given; i++)
+    if (o->given[i].option == option)
+      return true;
   return false;
 }
 
@@ -306,8 +307,9 @@ static bool take_options(struct open_trail *s) {
   memcpy(s->merged.given, o->given, o->n_given * sizeof *o->given);
   for (uint32_t i = 0; i < s->file.n_options; i++) {
     const char *word = s->file.option[i];
-    if (!is_model_option(word) ||
-        (!is_given(o, word) && !options_add(&s->merged, arena_printf(arena, "--%s", word))))
+    const enum option option = option_of(word);
+    if (!is_model_option(option) ||
+        (!is_given(o, option) && !options_add(&s->merged, arena_printf(arena, "--%s", word))))
       return loaded_fail(s->loaded, EXIT_INVALID,
                          "%s: this version has no option '%.60s' for a model", s->path, word);
   }
@@ -320,13 +322,10 @@ static bool take_options(struct open_trail *s) {
 }
 
 static bool is_recorded(const struct open_trail *s, const struct option_given *given) {
-  const char *name = options_entry(given->option)->name;
-  const size_t length = strlen(name);
   for (uint32_t i = 0; i < s->file.n_options; i++) {
-    const char *word = s->file.option[i];
-    if (strncmp(word, name, length) == 0 &&
-        (word[length] == '\0' || (word[length] == '=' && given->text != NULL &&
-                                  strcmp(word + length + 1, given->text) == 0)))
+    const char *value = strchr(s->file.option[i], '=');
+    if (option_of(s->file.option[i]) == given->option &&
+        (value == NULL || (given->text != NULL && strcmp(value + 1, given->text) == 0)))
       return true;
   }
   return false;
@@ -337,9 +336,8 @@ static bool is_recorded(const struct open_trail *s, const struct option_given *g
 static const char *foreign_option(const struct open_trail *s) {
   const struct options *o = s->loaded->o;
   for (uint32_t i = 0; i < o->n_given && old_trail_lacks_options(&s->file) == NULL; i++)
-    if ((options_entry(o->given[i].option)->commands & OPTIONS_MODEL) &&
-        o->given[i].option != OPTION_INCLUDE && o->given[i].option != OPTION_CLAIM_FILE &&
-        !is_recorded(s, &o->given[i]))
+    if (is_model_option(o->given[i].option) && o->given[i].option != OPTION_INCLUDE &&
+        o->given[i].option != OPTION_CLAIM_FILE && !is_recorded(s, &o->given[i]))
       return options_entry(o->given[i].option)->name;
   return NULL;
 }
@@ -602,7 +600,7 @@ static const char *result_text(const struct open_trail *s) {
   return "still leads to its error";
 }
 
-static void print_note(const struct open_trail *s) {
+static void print_notes(const struct open_trail *s) {
   struct diag *diag = diag_open(s->loaded->arena);
   old_trail_note(&s->loaded->how, s->path, diag);
   if (s->is_edited)
@@ -619,7 +617,7 @@ static bool confirm(struct open_trail *s) {
   arena_guard_fallback(s->loaded->arena, &on_exhausted);
   const bool holds = trail_holds(s);
   if (holds)
-    print_note(s);
+    print_notes(s);
   arena_guard_fallback(s->loaded->arena, NULL);
   return holds;
 }

@@ -58,16 +58,17 @@ static bool finish_line(struct reader *r) {
   return true;
 }
 
-static bool at_word(const struct reader *r, const char *word) {
-  size_t length = strlen(word);
-  return r->end - r->at >= length && memcmp(r->source->text + r->at, word, length) == 0;
+static bool take_word(struct reader *r, const char *word) {
+  const size_t length = strlen(word);
+  if (r->end - r->at < length || memcmp(r->source->text + r->at, word, length) != 0)
+    return false;
+  r->at += (uint32_t)length;
+  return true;
 }
 
-static bool take_word(struct reader *r, const char *word) {
-  if (!at_word(r, word))
-    return false;
-  r->at += (uint32_t)strlen(word);
-  return true;
+/* Like take_word(), but reports a word that is missing. */
+static bool need_word(struct reader *r, const char *word, const char *expected) {
+  return take_word(r, word) || damaged(r, expected);
 }
 
 /* A decimal number without leading zeros. */
@@ -97,7 +98,7 @@ static bool continue_head(struct reader *r) {
 }
 
 static bool take_space(struct reader *r) {
-  return take_word(r, " ") || damaged(r, "a space");
+  return need_word(r, " ", "a space");
 }
 
 static int hex_digit(char c) {
@@ -108,11 +109,20 @@ static int hex_digit(char c) {
   return -1;
 }
 
+/* A number from 1 to `most`. */
+static bool take_count(struct reader *r, uint32_t *value, uint32_t most, const char *expected) {
+  const uint32_t at = r->at;
+  if (!take_number(r, value))
+    return false;
+  if (*value > 0 && *value <= most)
+    return true;
+  r->at = at;
+  return damaged(r, expected);
+}
+
 static bool take_hash(struct reader *r, uint64_t *hash) {
-  if (r->end - r->at < 16)
-    return damaged(r, "16 hexadecimal digits");
   for (uint32_t i = 0; i < 16; i++) {
-    int digit = hex_digit(r->source->text[r->at]);
+    const int digit = r->end - r->at < 16 - i ? -1 : hex_digit(r->source->text[r->at]);
     if (digit < 0)
       return damaged(r, "16 hexadecimal digits");
     *hash = *hash << 4 | (uint64_t)digit;
@@ -165,10 +175,9 @@ static bool reject_spin_trail(const struct reader *r) {
 
 static bool read_head(struct reader *r, const struct trailfile_format *formats,
                       struct trailfile *trail) {
-  if (!next_line(r, "'cairn trail'") || reject_spin_trail(r))
+  if (!next_line(r, "'cairn trail'") || reject_spin_trail(r) ||
+      !need_word(r, "cairn trail ", "'cairn trail'"))
     return false;
-  if (!take_word(r, "cairn trail "))
-    return damaged(r, "'cairn trail'");
   const int format = r->source->text[r->at] - '0';
   if (r->end - r->at != 1 || format < 1 || format > TRAILFILE_FORMAT) {
     struct span span = {r->source, r->at, r->end};
@@ -181,15 +190,10 @@ static bool read_head(struct reader *r, const struct trailfile_format *formats,
   if (formats != NULL)
     r->format = formats[format];
   trail->merging = r->format.merging;
-  if (!finish_line(r) || !next_line(r, "'model'"))
-    return false;
-  if (!take_word(r, "model "))
-    return damaged(r, "'model'");
-  if (!take_hash(r, &trail->model_hash))
-    return false;
-  if (!take_word(r, " "))
-    return damaged(r, "a space and the model's name");
-  return take_text(r, &trail->model) && finish_line(r);
+  return finish_line(r) && next_line(r, "'model'") && need_word(r, "model ", "'model'") &&
+         take_hash(r, &trail->model_hash) &&
+         need_word(r, " ", "a space and the model's name") && take_text(r, &trail->model) &&
+         continue_head(r);
 }
 
 /* Reads consecutive lines that begin with `word`, starting at the current one. The line after
@@ -211,26 +215,16 @@ static bool read_texts(struct reader *r, const char *word, const char *const **t
 }
 
 static bool read_options(struct reader *r, struct trailfile *trail) {
-  if (!next_line(r, "'initial'"))
-    return false;
-  if (!(r->format.lacks & TRAILFILE_OPTIONS) &&
-      !read_texts(r, "option ", &trail->option, &trail->n_options))
-    return false;
-  return read_texts(r, "invariant ", &trail->invariant, &trail->n_invariants);
+  return ((r->format.lacks & TRAILFILE_OPTIONS) ||
+          read_texts(r, "option ", &trail->option, &trail->n_options)) &&
+         read_texts(r, "invariant ", &trail->invariant, &trail->n_invariants);
 }
 
 /* Present only if the model had to be laid out again. */
 static bool read_places(struct reader *r, uint32_t *places) {
-  if (!take_word(r, "places "))
-    return true;
-  uint32_t at = r->at;
-  if (!take_number(r, places))
-    return false;
-  if (*places == 0 || *places > TRAILFILE_MAX_PLACES) {
-    r->at = at;
-    return damaged(r, "a number of processes from 1 to 255");
-  }
-  return continue_head(r);
+  return !take_word(r, "places ") ||
+         (take_count(r, places, TRAILFILE_MAX_PLACES, "a number of processes from 1 to 255") &&
+          continue_head(r));
 }
 
 /* Reads an optional line without a value. */
@@ -335,27 +329,19 @@ static bool take_action(struct reader *r, struct statements *s, uint32_t *action
 
 /* Present only for a lasso. The line after it becomes current. */
 static bool read_cycle(struct reader *r, struct search_trail *trail) {
-  if (!take_optional(r, TRAILFILE_CLAIM, "cycle "))
-    return true;
-  uint32_t at = r->at;
-  if (!take_number(r, &trail->n_cycle))
-    return false;
-  if (trail->n_cycle == 0 || trail->n_cycle > trail->n_events) {
-    r->at = at;
-    return damaged(r, "a number of events from 1 to all of them");
-  }
-  return finish_line(r) && next_line(r, "'error'");
+  return !take_optional(r, TRAILFILE_CLAIM, "cycle ") ||
+         (take_count(r, &trail->n_cycle, trail->n_events,
+                     "a number of events from 1 to all of them") &&
+          finish_line(r) && next_line(r, "'error'"));
 }
 
 static bool read_events(struct reader *r, struct trailfile *file) {
   struct search_trail *trail = &file->error.trail;
   struct statements *s = &file->statements;
-  if (!take_word(r, "initial "))
-    return damaged(r, "'invariant' or 'initial'");
-  if (!take_number(r, &trail->initial) || !finish_line(r) || !next_line(r, "'events'"))
+  if (!need_word(r, "initial ", "'invariant' or 'initial'") ||
+      !take_number(r, &trail->initial) || !finish_line(r) || !next_line(r, "'events'") ||
+      !need_word(r, "events ", "'events'"))
     return false;
-  if (!take_word(r, "events "))
-    return damaged(r, "'events'");
   uint32_t number_at = r->at;
   if (!take_number(r, &trail->n_events) || !finish_line(r))
     return false;
@@ -394,21 +380,15 @@ static bool take_kind(struct reader *r, enum search_error_kind *kind) {
 }
 
 static bool read_error(struct reader *r, struct search_error *error) {
-  if (!next_line(r, "'error'") || !read_cycle(r, &error->trail))
-    return false;
-  if (!take_word(r, "error "))
-    return damaged(r, "'error'");
-  if (!take_kind(r, &error->kind))
-    return false;
-  if (!take_space(r))
+  if (!next_line(r, "'error'") || !read_cycle(r, &error->trail) ||
+      !need_word(r, "error ", "'error'") || !take_kind(r, &error->kind) || !take_space(r))
     return false;
   error->index = TS_NONE;
   if (!take_word(r, "-") && !take_number(r, &error->index))
     return false;
-  if (take_word(r, " in"))
-    error->in_last_event = true;
-  else if (!take_word(r, " after"))
-    return damaged(r, "'in' or 'after'");
+  error->in_last_event = take_word(r, " in");
+  if (!error->in_last_event && !need_word(r, " after", "'in' or 'after'"))
+    return false;
   if (error->in_last_event && error->trail.n_events == 0)
     return damaged(r, "'after', since there are no events");
   return finish_line(r);
@@ -456,11 +436,8 @@ bool trailfile_read(struct arena *arena, struct diag *diag, const struct source 
        !read_flag(&r, "premises", &trail->has_pairs)) ||
       !read_claim(&r, trail) || !read_fairness(&r, trail) || !read_paths(&r, trail) ||
       !read_statements(&r, trail) || !read_events(&r, trail) ||
-      !read_error(&r, &trail->error) || !read_cause(&r, trail) || !read_remarks(&r, trail))
-    return false;
-  if (!take_word(&r, "end"))
-    return damaged(&r, "'end'");
-  if (!finish_line(&r))
+      !read_error(&r, &trail->error) || !read_cause(&r, trail) || !read_remarks(&r, trail) ||
+      !need_word(&r, "end", "'end'") || !finish_line(&r))
     return false;
   r.end = source->length;
   return r.at == source->length || damaged(&r, "nothing after 'end'");
