@@ -11,8 +11,7 @@ import re
 import sys
 from pathlib import Path
 
-from floors import NO_CODE
-
+NO_CODE = re.compile(r"/\*.*?\*/|\"(?:\\.|[^\"\\\n])*\"", re.DOTALL)
 SWITCH = re.compile(r"\b(?:legacy|unrevised|TS_MERGE_LEGACY|\w+_record_(?:revision|departure))\b")
 
 
