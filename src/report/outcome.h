@@ -16,6 +16,8 @@ struct diag;
 struct plan_report;
 struct why;
 
+#include "base/capture.h"
+
 #include <stdio.h>
 
 enum outcome_verdict {
@@ -310,18 +312,17 @@ void outcome_print_caveats(const struct outcome *, FILE *);
 /* What such a function prints. The caller frees it. NULL if memory has run out. */
 static inline char *outcome_text(const struct outcome *run,
                                  void (*print)(const struct outcome *, FILE *)) {
-  char *text = NULL;
-  size_t size = 0;
-  FILE *out = open_memstream(&text, &size);
-  if (out != NULL) {
-    print(run, out);
-    fclose(out);
-  }
-  return text;
+  struct capture text;
+  if (capture_open(&text))
+    print(run, text.out);
+  return capture_close(&text);
 }
-/* What text for people adds to that sentence, such as " (deadlock)"; or "". JSON omits it. */
+/* What the analysis of the counterexample adds to that sentence, such as " (deadlock)"; or "".
+ * The sentences of the properties are made before that analysis, and so lack it too. */
 const char *outcome_remark(const struct outcome *);
-#define OUTCOME_DEADLOCK " (deadlock)"
+const char *outcome_claim_remark(const struct outcome *, const struct outcome_claim *);
+/* Prints the sentence and its remark. */
+void outcome_print_message(const struct outcome *, FILE *);
 /* For a verdict without the line "not checked": notes the deadlocks that it does not cover. */
 void outcome_note_deadlocks(const struct outcome *, const char *prefix, FILE *);
 /* True if deadlocks are errors in this model, but only claims were searched for. Those searches

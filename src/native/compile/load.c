@@ -10,8 +10,7 @@
  */
 #include "native/compile/load.h"
 
-#include "native/compile/file.h"
-
+#include "base/file.h"
 #include "base/guard.h"
 #include "base/system/object.h"
 #include "base/system/system.h"
@@ -104,8 +103,9 @@ bool load_object(const struct text *object, const struct unit *unit, struct budg
       return true;
     if (unit->is_user_code)
       text_printf(&why->text,
-                  out->symbol == NULL ? "it does not define %s"
-                                      : "its %s is of another version",
+                  out->symbol == NULL
+                      ? "it does not define %s"
+                      : "its %s is of another version: compile it with this cairn/model.h",
                   unit->symbol);
     else
       text_puts(&why->text, "internal error: the compiled model does not fit this program");
