@@ -168,6 +168,10 @@ ltl all { forall (p in P) { [] <> P[p]@works } }"""
     verdicts(t, text % "strongly fair", 0, ways=WAYS + [["--reduce", "symmetry"]])
     said = report(t, text % "strongly fair", "--claim", "all", "--plan-after", "1", "--engine", "explicit", status=0)
     assert "because of stated fairness (m.pml:1)" in said, said
+    text = """byte n; active [3] fair proctype P() { d_step { n < 3 -> n++ }; do :: skip; skip od }
+ltl all { <> (n == 3) }"""
+    said = report(t, text, "--claim", "all", "--reduce", "symmetry", "--stats", status=0)
+    assert "symmetry none, because stated fairness" in said, said
 
 
 def check_premises_add_to_the_conditions(t):

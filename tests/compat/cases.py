@@ -209,6 +209,10 @@ CHECKPOINTS["included-continued"] = "included.c"
 for name, words in [("", ""), ("-weak", " --fairness weak"), ("-ndfs", " --cycles ndfs")]:
     TRAILS["premises" + name] = "links.pml --claim stuck" + words
     CHECKPOINTS["premises" + name] = "links.pml --claim goes_round --plan none" + words
+# Several initial states, stated fairness and properties of steps.
+TRAILS |= {"marked-stop": "marked.pml --claim second", "marked-step": "marked.pml --claim rises"}
+CHECKPOINTS |= {"marked-fair": "marked.pml --claim first --plan none",
+                "marked-step": "marked.pml --claim first_rises --plan none"}
 
 # The same as CHECKPOINTS, on two MPI ranks.
 SETS = {

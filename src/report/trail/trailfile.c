@@ -18,8 +18,6 @@
 #include <string.h>
 #include <sys/stat.h>
 
-static_assert(TRAILFILE_FORMAT <= 9, "read_head() reads one digit");
-
 struct reader {
   struct arena *arena;
   struct diag *diag;
@@ -178,8 +176,9 @@ static bool read_head(struct reader *r, const struct trailfile_format *formats,
   if (!next_line(r, "'cairn trail'") || reject_spin_trail(r) ||
       !need_word(r, "cairn trail ", "'cairn trail'"))
     return false;
-  const int format = r->source->text[r->at] - '0';
-  if (r->end - r->at != 1 || format < 1 || format > TRAILFILE_FORMAT) {
+  char *end;
+  const long format = strtol(r->source->text + r->at, &end, 10);
+  if (end != r->source->text + r->end || format < 1 || format > TRAILFILE_FORMAT) {
     struct span span = {r->source, r->at, r->end};
     diag_error(r->diag, span, "this version reads trails of formats 1 to %d only",
                TRAILFILE_FORMAT);
