@@ -136,7 +136,8 @@ bool job_run_end(struct job *job, struct job_run *run) {
 
 static void play(struct scene s) {
   struct budget *budget = budget_open(0);
-  const struct config config = {.plan.first_states = s.plan_after};
+  const struct config config = {
+      .plan = {.first_states = s.plan_after, .chooses_methods = true}};
   struct loaded loaded = {.arena = arena_open(budget, BUDGET_MODEL)};
   static struct plan_task planned[5];
   struct plan plan = {.task = planned,
