@@ -161,7 +161,8 @@ def check_patterns(t):
              ("[[:digit:]+?]|b", "1abc", "ac"), ("^[^ ]+ ", "\u00e9a b", "b"), (r"(a)\1", "aab", "b")]
     perl = [(r"\d+", "d12", "d"), ("(?i)A", "ab", "b"), ("(?<=a).", "aaab", "a"), (r"^\w", "\u00e9ab", "ab"),
             (r"\[[^\]]*\]", "[a]b[c]", "b"), ("a.{1,3}?", "abcd", "cd"), (r"\s*", "a b", "ab"),
-            (r"n=\K\d", "n=1", "n="), (r"\ba.+?\b", "ba ab-c", "ba -c"), ("(?:)a|ab", "abc", "bc"), (r"(?:)[\.]", r"\.", "\\")]
+            (r"n=\K\d", "n=1", "n="), (r"\ba.+?\b", "ba ab-c", "ba -c"), ("(?:)a|ab", "abc", "bc"),
+            (r"(?:)[\.]", r"\.", "\\")]
     for pattern, line, rest in posix + perl:
         assert conform(t, DOOR, line + "\n", "--ignore", pattern)["compared"] == rest, pattern
     assert verdict(t, one(r'printf("n=3 7\n")'), "n=99 7\n", "--bind", r"(?<=n=)\d+") == YES
@@ -169,8 +170,9 @@ def check_patterns(t):
 
 def check_patterns_that_posix_reads_differently_are_refused(t):
     words = ["conform", t.file("m.pml", DOOR), "a.log"]
-    for pattern, line in [("a|ab", "abc"), ("[*?]|a|ab", "?abc"), (r"\*?a|ab", "abc"), ("ab?(bc)?", "abc"), (r"[\.]", "a"),
-                          (r"[\]", "a"), ("a{,2}", "a"), ("^.{2}", "\u00e9ab"), ("[[:alpha:]]+", "a\u00e9")]:
+    for pattern, line in [("a|ab", "abc"), ("[*?]|a|ab", "?abc"), (r"\*?a|ab", "abc"), ("ab?(bc)?", "abc"),
+                          (r"[\.]", "a"), (r"[\]", "a"), ("a{,2}", "a"), ("^.{2}", "\u00e9ab"),
+                          ("[[:alpha:]]+", "a\u00e9")]:
         t.file("a.log", line + "\n")
         for option in "--ignore", "--bind":
             t.error(*words, option, pattern, says="is ambiguous")
