@@ -118,7 +118,8 @@ def check_obstacles(t):
     assert first(LOCK, "enter 1\nenter 0\n") == (4, "P[0]", "busy is true")
     assert first(LOCK, "enter 1\nsecond\n") == (5, "P[1]", "n > 1 is false: n is 1")
     assert first(LOCK, "second\n") == (5, None, None)
-    assert first(one(r'printf("a\n"); x = 2; if :: x > 5 -> printf("b\n") :: else fi'), "a\nb\n")[2] == "x > 5 is false: x is 2"
+    guarded = one(r'printf("a\n"); x = 2; if :: x > 5 -> printf("b\n") :: else fi')
+    assert first(guarded, "a\nb\n")[2] == "x > 5 is false: x is 2"
 
 
 def check_the_trail(t):

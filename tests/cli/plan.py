@@ -59,8 +59,9 @@ def check_methods_counts_and_bounds_switch_it_off(t):
                   ["--max-visits", "999"], ["--self-check"], ["--no-parents"]):
         assert t.check("m.pml", *words)["plan"] is None, words
         assert t.check("m.pml", *words, "--plan", "auto", "--plan-after", "5")["plan"] is not None, words
-    for words in ["--time", "600"], ["--memory", "1G"], ["--fairness", "weak"], ["--claim", "p"], ["--no-deadlock"], ["--stats"]:
+    for words in ["--time", "600"], ["--memory", "1G"], ["--fairness", "weak"], ["--claim", "p"], ["--no-deadlock"]:
         assert t.check("m.pml", *words)["plan"] is not None, words
+    assert "\nplan " in t.run("check", "m.pml", "--stats").stdout
 
 
 def check_dve_and_nets_need_a_property(t):
