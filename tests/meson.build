@@ -36,7 +36,7 @@ foreach line : fs.read('suite.txt').split('\n')
     size = sample[0]
     assert(size == '-' or cell.contains('@') == row[3].contains('%s'), 'suite.txt: %s and @SEED go together: ' + line)
     suites = [part] + row[2].split() + (cell.startswith('(') ? ['deferred'] : [])
-    is_wanted = size != '-' and (xml.found() or 'xml' not in row[2].split())
+    is_wanted = size != '-'
     # Meson has the C library fill what is allocated, which takes a quarter of the time of a tiny search.
     env = fixed + (part == 'quick' and size == 'x' ? [] : ['MALLOC_PERTURB_=0'])
     program = []
@@ -70,9 +70,6 @@ endforeach
 
 if not can_wrap
   test('wrapped', python, args: ['-c', 'print("SKIP the linker lacks --wrap"); exit(77)'], suite: parts)
-endif
-if not xml.found()
-  test('nets', python, args: ['-c', 'print("SKIP libxml2 is missing"); exit(77)'], suite: parts)
 endif
 
 foreach name : ['floors', 'cycles', 'map', 'lengths', 'check']

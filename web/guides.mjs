@@ -35,8 +35,8 @@ export function guideOf(markdown, models) {
   const html = new Marked({ renderer }).parse(markdown);
   const note = html.includes("data-options") ? '<p class="notice">Here, a model\'s name opens it in the editor, and Run starts a check.</p>' : "";
   const sections = html.split(/(?=<h2>)/).map(part => `<section>${part}</section>`);
-  const examples = sections.findIndex(section => section.startsWith("<section><h2>Examples<"));
-  // The tables before the examples of the syntax fill one screen, without the introduction.
-  return examples < 0 ? note + sections.join("")
-    : `<div class="sheet">${sections.slice(1, examples).join("")}</div>${sections.slice(examples).join("")}`;
+  const rest = sections.findIndex(section => section.startsWith("<section><h2>Not in Spin<"));
+  // The tables of plain Promela fill one screen, without the introduction.
+  return rest < 0 ? note + sections.join("")
+    : `<div class="sheet">${sections.slice(1, rest).join("")}</div>${sections.slice(rest).join("")}`;
 }

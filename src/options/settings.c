@@ -93,17 +93,6 @@ static struct option_given next_option(const char **text, struct arena *arena) {
   return given;
 }
 
-/* The words of a list that are not yet in *seen, which gets them; "" if there are none.
- * Checkpoints of releases up to 1.2.0 may name a reduction twice. */
-static const char *new_words(const char *list, const char **seen, struct arena *arena) {
-  const size_t before = strlen(*seen);
-  for (char *rest = arena_printf(arena, "%s", list), *word;
-       (word = strtok_r(rest, ",", &rest));)
-    if (strstr(*seen, arena_printf(arena, ",%s,", word)) == NULL)
-      *seen = arena_printf(arena, "%s%s,", *seen, word);
-  return arena_text(arena, *seen + before, MAX_OF(strlen(*seen) - before, 1) - 1);
-}
-
 const struct options *settings_merge(const struct options *o, const char *text, bool saved_wins,
                                      struct arena *arena) {
   struct options *merged = ARENA_NEW(arena, struct options);
@@ -114,16 +103,12 @@ const struct options *settings_merge(const struct options *o, const char *text, 
     if (!saved_wins || !settings_has(o->given[i].option))
       add_option(&words, o->given[i].option, o->given[i].text, arena);
   bool truncation = false;
-  const char *reductions = ",";
   while (*text != '\0') {
     struct option_given saved = next_option(&text, arena);
     if (saved.option == OPTIONS) {
       options_fail(merged, "this version does not support all of the saved options");
       return merged;
     }
-    if (saved.option == OPTION_REDUCE &&
-        *(saved.text = new_words(saved.text, &reductions, arena)) == '\0')
-      continue;
     truncation |= saved.option == OPTION_WARN && saved.text != NULL &&
                   strstr(saved.text, "truncation") != NULL;
     if (settings_has(saved.option) && (saved_wins || !o->value[saved.option].given))

@@ -3,6 +3,8 @@
 
 #include "base/record.h"
 
+#include <string.h>
+
 /* From UNNAMED_SET on, the odd formats are those of sets, and each follows its single file. */
 enum format {
   OLDEST = 14,         /* it has neither a stage nor a job */
@@ -128,4 +130,33 @@ void old_checkpoint_warn(const struct ir_model *model, struct diag *diag) {
                  "the search was resumed under the rules of the version that began it, which "
                  "have been corrected for this model (docs/reference/checkpoints.md): "
                  "check it afresh to apply them");
+}
+
+/* ---- options ---- */
+
+/* The words of a list that are not yet in *seen, which gets them; "" if there are none. */
+static const char *new_words(const char *list, const char **seen, struct arena *arena) {
+  const size_t before = strlen(*seen);
+  for (char *rest = arena_printf(arena, "%s", list), *word;
+       (word = strtok_r(rest, ",", &rest));)
+    if (strstr(*seen, arena_printf(arena, ",%s,", word)) == NULL)
+      *seen = arena_printf(arena, "%s%s,", *seen, word);
+  return arena_text(arena, *seen + before, MAX_OF(strlen(*seen) - before, 1) - 1);
+}
+
+/* Releases up to 1.2.0 accepted a reduction that was named twice. */
+const char *old_checkpoint_options(const char *text, struct arena *arena) {
+  static const char option[] = "--reduce ";
+  const char *done = "", *seen = ",";
+  for (const char *at; (at = strstr(text, option)) != NULL;) {
+    const char *list = at + strlen(option), *end = list + strcspn(list, " ");
+    const char *words = new_words(arena_text(arena, list, (size_t)(end - list)), &seen, arena);
+    done = arena_printf(arena, "%s%.*s%s%s", done, (int)(at - text), text,
+                        *words != '\0' ? option : "", words);
+    text = end + (*words == '\0' && *end == ' ' ? 1 : 0);
+  }
+  char *all = arena_printf(arena, "%s%s", done, text);
+  if (*done != '\0' && *text == '\0' && all[strlen(all) - 1] == ' ')
+    all[strlen(all) - 1] = '\0';
+  return all;
 }

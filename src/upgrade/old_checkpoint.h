@@ -52,4 +52,7 @@ void old_checkpoint_keep_names(struct language_options *fresh,
 /* Adds a warning if the model, which may be NULL, was read by such rules. */
 void old_checkpoint_warn(const struct ir_model *, struct diag *);
 
+/* The saved options (options/settings.h), in a form that today's parser accepts. */
+const char *old_checkpoint_options(const char *text, struct arena *);
+
 #endif

@@ -60,8 +60,7 @@ def check_the_hint_at_end_labels(t):
 
 def check_nets_show_places(t):
     model = Path(t.source) / "models" / "philosophers.pnml"
-    if t.run("check", model, "--property", "deadlock", status=None).returncode == 2:
-        t.skip("this build reads no PNML")
+    t.run("check", model, "--property", "deadlock", status=1)
     for view in [[], ["--full"], ["--chart"], ["--html", "-"], ["--variable", "wait"]]:
         assert "|..|" not in t.run("trail", model, *view).stdout, view
     assert "think<1>: 1 -> 0, wait<1>: 0 -> 1" in t.run("trail", model).stdout

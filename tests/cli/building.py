@@ -87,8 +87,8 @@ def check_the_compiler_decides_between_conda_and_apt(t):
 def check_optional_libraries_do_not_stop_a_build(t):
     assert System(t, "libtcc", dnf="").run("scripts/setup build") == ""
     for line in ("scripts/setup build", "CI=true scripts/setup build"):
-        shown = System(t, "libtcc|libxml", apt_get="", sudo="exit 1").run(line)
-        assert "optional: libxml2, libtcc." in shown and "apt-get install libxml2-dev libtcc-dev" in shown, shown
+        shown = System(t, "libtcc", apt_get="", sudo="exit 1").run(line)
+        assert "optional: libtcc." in shown and "apt-get install libtcc-dev" in shown, shown
 
 
 def check_only_our_ci_makes_warnings_errors(t):

@@ -187,8 +187,7 @@ def check_edits_of_dve(t):
 def check_edits_of_a_net(t):
     text = (Path(t.source) / "models" / "philosophers.pnml").read_text()
     t.file("m.pnml", text)
-    if t.run("check", "--property", "deadlock", "m.pnml", status=None).returncode == 2:
-        t.skip("this build reads no PNML")
+    t.run("check", "--property", "deadlock", "m.pnml", status=1)
     before = t.run("trail", "m.pnml").stdout
     moved = re.sub(r"(<place [^>]*[^/]>)", r'\1<graphics><position x="5" y="7"/></graphics><!-- moved -->', text)
     assert moved != text

@@ -231,8 +231,6 @@ def check_embedded_c_needs_permission(t):
 @large
 def check_the_example_models(t):
     models = Path(t.source) / "models"
-    if t.run("info", models / "order.pnml", status=None).returncode == 2:
-        t.skip("this build reads no PNML")
     done = t.run("test", models, models / "stack.c")
     assert re.search(r"\n(\d+) checks: \1 passed; 1 model lists no check\n",
                      done.stdout), done.stdout

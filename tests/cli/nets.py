@@ -4,7 +4,6 @@
     nets.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
 """
 
-import ctypes.util
 import json
 import os
 import subprocess
@@ -76,40 +75,6 @@ RING = net(place("at", sort=use("S"), marking='<useroperator declaration="s2"/>'
            transition("back", of("inequality", var("x"), '<useroperator declaration="s0"/>')) +
            arc("at", "back", term=var("x")) + arc("back", "at", term=of("predecessor", var("x"))),
            enum("S", ["s0", "s1", "s2", "s3"]) + variable("x", "S"))
-
-
-def check_library_is_loaded_for_nets_only(t):
-    (t.folder / "broken").mkdir()
-    for name in ("libxml2.so.2", "libxml2.so.16"):
-        t.file("broken/" + name, "this is no library")
-    t.environment["LD_LIBRARY_PATH"] = str(t.folder / "broken")
-    t.file("m.pml", "active proctype p() { skip }\n")
-    t.run("check", "m.pml")
-    t.file("m.pnml", COUNTER)
-    t.error("check", "m.pnml", says="install libxml2")
-
-
-@large
-def check_library_is_found_under_either_name(t):
-    names = {"libxml2.so.2", "libxml2.so.16"}
-    ctypes.CDLL(ctypes.util.find_library("xml2"))
-    with open("/proc/self/maps") as maps:
-        real = next(line.split()[-1] for line in maps if "/libxml2.so" in line)
-    t.file("m.pnml", COUNTER)
-    for name in names:
-        (t.folder / name).mkdir()
-        (t.folder / name / name).symlink_to(real)
-        t.file(f"{name}/{(names - {name}).pop()}", "this is no library")
-        t.environment["LD_LIBRARY_PATH"] = str(t.folder / name)
-        t.run("check", "m.pnml")
-
-
-@large
-def check_library_is_counted(t):
-    t.file("m.pml", "active proctype p() { skip }\n")
-    t.file("m.pnml", COUNTER)
-    t.run("check", "m.pml", "--memory", t.room(1.3))
-    t.error("check", "m.pnml", "--memory", t.room(1.3), status=3, says="memory budget was reached")
 
 
 def count(t, text, *words):

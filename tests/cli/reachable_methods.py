@@ -105,8 +105,6 @@ def check_each_order_store_reduction_and_forgetting(t):
 
 def check_nets(t):
     net = f"{t.source}/models/philosophers.pnml"
-    if t.run("info", net, status=None).returncode != 0:
-        t.skip("this build reads no PNML")
     with open(net, encoding="utf-8") as file:
         model = "m.pnml", file.read(), "eat == 2", "eat == 3"
     methods = ["--forget pseudo-root", "--forget pseudo-root:pilot", "--order best:pseudo-root", "--store comback",

@@ -84,8 +84,6 @@ def check_promela_and_dve(t):
 
 def check_a_net(t):
     model = str(Path(t.source, "models/philosophers.pnml").resolve())
-    if "libxml2" in t.run("info", model, status=None).stderr:
-        t.skip("the program was built without libxml2")
     assert compare_engines(t, model)["deadlocks"] == 1
     compare_errors(t, "deadlock", model, "--property", "deadlock")
 

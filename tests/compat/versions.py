@@ -21,6 +21,7 @@ FORMATS = {
     "1.0.0": {"trail": 8, "checkpoint": 30, "JSON": 1, "baseline": 1},
     "1.1.0": {"trail": 8, "checkpoint": 30, "JSON": 1, "baseline": 1},
     "1.2.0": {"trail": 9, "checkpoint": 30, "JSON": 1, "baseline": 1},
+    "2.0.0": {"trail": 10, "checkpoint": 30, "JSON": 2, "baseline": 1},
 }
 
 

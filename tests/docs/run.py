@@ -126,10 +126,7 @@ def one_command(checked, where, line):
     checked.run += 1
     if checked.verbose:
         print(f"{time.monotonic() - began:6.2f} s  exit {done.returncode}  {command}")
-    if "built without libxml2" in done.stderr:
-        print(f"SKIP {where}: {command}: {done.stderr.strip()}")
-        checked.skipped += 1
-    elif done.returncode >= REFUSED and not (done.returncode == 3 and done.stdout.startswith("inconclusive")):
+    if done.returncode >= REFUSED and not (done.returncode == 3 and done.stdout.startswith("inconclusive")):
         checked.fail(where, command, f"exit status {done.returncode}: {done.stderr.strip()}")
 
 

@@ -153,8 +153,9 @@ static const char *take_head(struct checkpoint *c, struct loaded *l) {
   if (hash != text_hash(found))
     return checkpoint_mismatch(c, l->arena,
                                "it holds only a part of them, so repeat them exactly");
-  const struct options *saved = settings_merge(c->typed, found, true, l->arena);
-  c->merged = settings_merge(c->typed, found, false, l->arena);
+  const char *text = old_checkpoint_options(found, l->arena);
+  const struct options *saved = settings_merge(c->typed, text, true, l->arena);
+  c->merged = settings_merge(c->typed, text, false, l->arena);
   const char *problem = saved->problem[0] != '\0' ? saved->problem : c->merged->problem;
   if (*problem != '\0')
     return checkpoint_mismatch(c, l->arena, problem);

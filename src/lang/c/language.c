@@ -217,7 +217,11 @@ static struct ts *c_open(struct arena *arena, struct diag *diag, const struct so
                "the browser cannot run C: " SYSTEM_BROWSER_HINT);
     return NULL;
   }
-  if (c_recognises(source) && !r.options->allow_c && !has_object_suffix(source->name)) {
+  const bool is_disguised = c_recognises(source) && !has_object_suffix(source->name);
+  if (r.options->allow_c && !is_disguised)
+    diag_add(diag, DIAG_WARNING, (struct span){0},
+             "--allow-c has no effect: a model in C always runs");
+  if (is_disguised && !r.options->allow_c) {
     diag_error(diag, (struct span){0},
                "%s holds machine code, but its name does not end in .so", source->name);
     diag_hint(diag, "it is a program that runs with your rights on this machine: give "

@@ -10,6 +10,7 @@
 #include "report/trail/cycle.h"
 
 #include "base/ascii.h"
+#include "base/capture.h"
 #include "base/source.h"
 #include "base/staged.h"
 
@@ -664,15 +665,14 @@ static bool differ(struct head *a, struct head *b, enum search_error_kind kind_o
 
 bool trailfile_is_other(const char *path, const struct trailfile *trail) {
   struct head existing = {.file = fopen(path, "r")}, own = {0};
-  char *text = NULL;
-  size_t size = 0;
-  FILE *to = existing.file == NULL ? NULL : open_memstream(&text, &size);
-  if (to != NULL) {
-    trailfile_write_head(to, trail);
-    write_texts(to, "claim ", &trail->claim, trail->claim != NULL);
-    if (fclose(to) == 0)
-      own.file = fmemopen(text, size, "r");
+  struct capture head = {0};
+  if (existing.file != NULL && capture_open(&head)) {
+    trailfile_write_head(head.out, trail);
+    write_texts(head.out, "claim ", &trail->claim, trail->claim != NULL);
   }
+  char *text = capture_close(&head);
+  if (text != NULL)
+    own.file = fmemopen(text, head.size, "r");
   const bool other = existing.file != NULL &&
                      getline(&existing.line, &existing.capacity, existing.file) > 0 &&
                      starts_with(existing.line, "cairn trail ") &&

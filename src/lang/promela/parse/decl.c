@@ -181,7 +181,7 @@ static bool parse_dimensions(struct promela_parser *p, const struct declaration 
       return false;
     variable->length *= extents.at[extents.n - 1];
     if (variable->length > 65535 || extents.n > PROMELA_MAX_DIMENSIONS) {
-      promela_error(p, begin, "an array has at most 65535 elements, in %u dimensions",
+      promela_error(p, begin, "an array has at most 65535 elements, and at most %u dimensions",
                     PROMELA_MAX_DIMENSIONS);
       return false;
     }
