@@ -57,7 +57,7 @@ sanitize: configure-sanitize
 race: setup
 	@scripts/configure build-race -Doptimization=0 $(LINE_NUMBERS) -Db_sanitize=thread
 	@ninja -C build-race cairn
-	@tests/cli/races.py --cairn build-race/cairn --source .
+	@tests/cli/run.py races.py --cairn build-race/cairn --source .
 
 fuzz: configure-sanitize
 	@tools/fuzz.py build-sanitize $(FUZZ_SECONDS)

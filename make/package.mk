@@ -23,7 +23,7 @@ deb: configure
 
 walk:
 	@scripts/setup walk
-	@tests/cli/fresh_clone.py
+	@tests/cli/run.py fresh_clone.py
 
 platform-%:
 	@$(MAKE) --no-print-directory platforms PLATFORMS=$*

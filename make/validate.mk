@@ -41,7 +41,7 @@ checkpoint: all
 	@tests/checkpoint/run.py --cairn build/cairn --kills 10 -v
 
 ranks: has-models all
-	@tests/cli/ranks_long.py --cairn build/cairn --source .
+	@tests/cli/run.py ranks_long.py --cairn build/cairn --source .
 
 counts: has-models all
 	@tests/counts/run.py --cairn build/cairn --most 2000000 --compilers tcc,cc

@@ -47,7 +47,7 @@ foreach line : fs.read('suite.txt').split('\n')
         env += word
       elif word.endswith('.py')
         program += python
-        args += files(word)
+        args += word.startswith('cli/') ? files('cli/run.py', word) : files(word)
         if part in marks and row[3].contains('%p') and fs.read(word).contains('main(globals())')
           is_wanted = is_wanted and fs.read(word).contains(marks[part])
         endif

@@ -61,7 +61,7 @@ PARTS = {  # folders under src, the longest that fits counts: tests that are abo
     "native": ["native", "emit", "run", "compiled models", "models", "promela cases"],
     "store": ["store", "cut", "cleary", "lossy", "move", "search", "effects", "stores"],
     "search": ["search", "forget", "reduce", "move", "effects", "soundness", "pressure", "models", "checkpoint"],
-    "cli": ["options", "cli-options", "cli-verdicts", "cli-methods", "cli-files", "cli-commands", "checkpoint",
+    "cli": ["options", "cli-options", "cli-verdicts", "cli-methods", "cli-trail-files", "cli-inspection", "checkpoint",
             "effects"],
     "net": NETS,
     "lang/pnml": NETS,

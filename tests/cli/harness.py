@@ -23,6 +23,9 @@ import traceback
 from pathlib import Path
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+# The scripts in these folders import each other by name. run.py starts them.
+GROUPS = sorted(path for path in Path(__file__).resolve().parent.iterdir() if any(path.glob("*.py")))
+sys.path[1:1] = map(str, GROUPS)
 import schema  # noqa: E402
 from budgets import with_room  # noqa: E402
 from figures import complaints as contradictions, is_sanitized  # noqa: E402

@@ -158,11 +158,11 @@ CASES = {
     **{words[0]: (words, TSO, SHARING) for words in WEAK},
 }
 UNSEEN = {"--seed": "no figure of an exact store shows its hash function", "--self-check": "says something of wrong facts only",
-          "--expect": "tests/cli/expect.py", "--fail-fast": "tests/cli/expect.py",
-          "--force": "tests/cli/files.py", "--vary": "tests/cli/check_sizes.py", "--fail-vacuous": "tests/cli/check_vacuity.py",
-          "--include": "only finds files: effects.tsv", "--disk": "needs a full memory: tests/cli/disk.py",
-          "--vary-all": "tests/cli/check_sizes.py",
-          "--no-abstraction": "concerns the symbolic engine: tests/cli/abstraction.py"}
+          "--expect": "tests/cli/other_commands/expect.py", "--fail-fast": "tests/cli/other_commands/expect.py",
+          "--force": "tests/cli/stored_files/trail_files.py", "--vary": "tests/cli/other_commands/sizes.py", "--fail-vacuous": "tests/cli/verification/vacuity.py",
+          "--include": "only finds files: effects.tsv", "--disk": "needs a full memory: tests/cli/memory_use/disk.py",
+          "--vary-all": "tests/cli/other_commands/sizes.py",
+          "--no-abstraction": "concerns the symbolic engine: tests/cli/symbolic_engine/abstraction.py"}
 ENGINES = {"explore": ["--property", "safety"]}
 ENGINES.update({name: ["--property", "acceptance", "--cycles", name] for name in ("ndfs", "scc", "owcty")})
 TIMES = re.compile(r"(?m)^rate .*\n|^.*(time|memory|events) .*$|, [0-9.,]+ m?s\b")

@@ -33,17 +33,17 @@ from loopback import confined  # noqa: E402
 RELATIONS = {"<": operator.lt, ">": operator.gt, "=": operator.eq, "!=": operator.ne,
              "<=": operator.le, ">=": operator.ge}
 ELSEWHERE = {
-    "--vary-all": "tests/cli/check_sizes.py",
-    "--vary": "tests/cli/check_sizes.py",
-    "--expect": "tests/cli/expect.py", "--fail-fast": "tests/cli/expect.py",
-    "--fail-vacuous": "tests/cli/check_vacuity.py",
-    "--trail": "tests/cli/files.py", "--force": "tests/cli/files.py", "--json": "every test",
-    "--quiet": "tests/cli/figures.py", "--stats": "tests/cli/output.py", "--color": "tests/cli/options.py", "--help": "tests/cli/options.py",
-    "--warn": "tests/cli/verdicts.py", "--claim": "tests/cli/files.py", "--compiler auto": "tests/unit/test_native.c",
-    "--plan": "tests/cli/plan.py", "--plan-after": "tests/cli/plan.py", "--junit": "tests/cli/properties.py",
-    "--shortcuts": "tests/cli/check_large_nets.py", "--define": "it is -D", "--diagnostics": "tests/cli/trails.py",
+    "--vary-all": "tests/cli/other_commands/sizes.py",
+    "--vary": "tests/cli/other_commands/sizes.py",
+    "--expect": "tests/cli/other_commands/expect.py", "--fail-fast": "tests/cli/other_commands/expect.py",
+    "--fail-vacuous": "tests/cli/verification/vacuity.py",
+    "--trail": "tests/cli/stored_files/trail_files.py", "--force": "tests/cli/stored_files/trail_files.py", "--json": "every test",
+    "--quiet": "tests/cli/reports/figures.py", "--stats": "tests/cli/reports/output.py", "--color": "tests/cli/input/options.py", "--help": "tests/cli/input/options.py",
+    "--warn": "tests/cli/verification/verdicts.py", "--claim": "tests/cli/stored_files/trail_files.py", "--compiler auto": "tests/unit/test_native.c",
+    "--plan": "tests/cli/explicit_search/plan.py", "--plan-after": "tests/cli/explicit_search/plan.py", "--junit": "tests/cli/verification/several_properties.py",
+    "--shortcuts": "tests/cli/petri_nets/large_nets.py", "--define": "it is -D", "--diagnostics": "tests/cli/stored_files/trails.py",
     **dict.fromkeys(["--memory-model", "--find-fences", "--fence", "--no-fence", "--ghost", "--strong", "--delayed",
-                     "--buffer", "--full-buffer", "--locked", "--barrier", "--reading"], "tests/cli/weak_memory.py"),
+                     "--buffer", "--full-buffer", "--locked", "--barrier", "--reading"], "tests/cli/memory_models/weak_memory.py"),
 }
 THAN = re.compile(r"(?:([0-9.]+) \* )?(?:([a-z][a-z._]*) )?with(?: (.*))?$")
 

@@ -75,7 +75,7 @@ def main():
     large_pages = emulated("emulated-16k", "-p", "16384")
     for command in COMMANDS[::3]:
         steps.expect(f"{command}, with pages of 16 KiB", result(large_pages, command) == result(arm, command))
-    steps.run("tests/cli/hosts.py --cairn build-arm/emulated --source . libtcc system_compiler", "2 passed")
+    steps.run("tests/cli/run.py hosts.py --cairn build-arm/emulated --source . libtcc system_compiler", "2 passed")
     return steps.finish()
 
 

@@ -1,0 +1,157 @@
+#!/usr/bin/env python3
+"""What the author of a model is told: where a counterexample ends, hints, and warnings of properties that cannot fail.
+
+    hints.py --cairn BUILD/cairn --source SOURCE_ROOT [NAME...]
+"""
+
+import re
+import sys
+from pathlib import Path
+
+from harness import large, main
+
+PULSE = "byte x; active proctype p() { do :: x = 1; x = 2; x = 0 od }\n"
+
+
+@large
+def check_a_counterexample_ends_where_the_claim_fails(t):
+    for text, more in [("ltl low { [] (x < 2) }", []), ("", ["--ltl", "[] (x < 2)"]),
+                       ("", ["--ltl", "[] (x == 1 -> X x == 0)"]), ("", ["--ltl", "x < 2 W x == 7"]),
+                       ("never { do :: x == 2 -> break :: else od }", [])]:
+        for method in [[], ["--reduce", "auto"], ["--order", "dfs"], ["--engine", "symbolic"], ["--threads", "2"]]:
+            answer = t.check(t.file("m.pml", PULSE + text), "--trail", "m.trail", *more, *method, status=1)
+            end = answer["error"]["length"], answer["counterexample"]["final"]["x"]
+            assert end == (2, "2"), (text, more, method)
+            assert " after 2 steps" in t.run("trail", "m.pml").stdout
+    assert t.check(t.file("m.pml", PULSE), "--ltl", "[] (x > 0)", status=1)["error"]["length"] == 0
+    t.run("check", "m.pml", "--ltl", "[] (x < 2)", "--all-trails", status=1)
+    assert " after 2 steps" in t.run("trail", "m.pml", "m.run-1.trail").stdout
+
+
+def check_propositions_have_their_own_text(t):
+    model = ("mtype = { on }; mtype m; byte x; chan c = [1] of { byte };\n"
+             "active proctype p() { a: x = 1; b: skip; z: false }\n")
+    for macro, formula, texts in [
+            ("f [] (p@a -> (p[0]@z U len(c) > 0))", "f", ["p@a", "p[0]@z", "len(c) > 0"]),
+            ("f p@a -> <> c?[1]", "[] (f)", ["p@a", "c?[1]"]),
+            ("f <> (m == on)", "[] (f)", ["m == on"]),
+            ("f(i) [] (p[i]@b -> <> x > i + 1)", "f(0)", ["p[0]@b", "x > 0 + 1"]),
+            ("f(u, v) [] (u -> <> v)\n#define big (x > 5)", "f(p@a, big)", ["p@a", "big"])]:
+        t.file("m.pml", f"{model}#define {macro}\nltl {{ {formula} }}")
+        assert t.check("m.pml", "--claim", "ltl_0", status=1)["counterexample"]["propositions"] == texts, macro
+
+
+def check_lists_of_claims_count_the_rest(t):
+    t.file("m.pml", PULSE + "".join(f"ltl f{i} {{ [] (x != {i + 3}) }}\n" for i in range(7)))
+    assert "ltl f5, 1 more claim, model errors" in t.run("check", "m.pml").stdout
+
+
+def check_the_hint_at_end_labels(t):
+    channel = "chan c = [1] of { byte }; byte x;\n"
+    for text, is_hinted in [("active proctype s() { x = 1; do :: c?x; x++ od } init { c!1 }", True),
+                            ("active [2] proctype s() { again: c?x; goto again }", True),
+                            ("active proctype s() { do :: x++; c?x od }", False),
+                            ("active proctype s() { c?x }", False),
+                            ("active proctype s() { do :: c?x od } init { x == 1 }", False),
+                            ("active [2] proctype s() { do :: x == 1 od }", False)]:
+        done = t.run("check", t.file("m.pml", channel + text), status=1)
+        assert ("put the label end:" in done.stdout) == is_hinted, text
+
+
+def check_nets_show_places(t):
+    model = Path(t.source) / "models" / "philosophers.pnml"
+    t.run("check", model, "--property", "deadlock", status=1)
+    for view in [[], ["--full"], ["--chart"], ["--html", "-"], ["--variable", "wait"]]:
+        assert "|..|" not in t.run("trail", model, *view).stdout, view
+    assert "think<1>: 1 -> 0, wait<1>: 0 -> 1" in t.run("trail", model).stdout
+    assert "think<1>:" not in t.run("trail", model, "--variable", "wait").stdout
+    assert '"name": "wait\\u003c1>", "from": "0", "to": "1"' in t.run("trail", model, "--html", "-").stdout
+
+
+def check_charts(t):
+    name = "a_rather_long_name_of_a_message"
+    t.file("m.pml", f"mtype = {{ {name} }}; chan c = [1] of {{ mtype, int, int }}; chan d = [0] of {{ mtype, int }};\n"
+           "active proctype first() { d?_,_; assert(false) }\n"
+           f"active proctype second() {{ c?_,_,_; d!{name},7654321 }}\n"
+           f"active proctype third() {{ c!{name},1000000,2000000 }}\n")
+    t.run("check", "m.pml", status=1)
+    for view in [["--chart"], ["--svg", "-"]]:
+        chart = re.sub(r"<title>.*?</title>", "", t.run("trail", "m.pml", *view).stdout)
+        assert re.findall(r"(\w+)\[\d\]", chart) == ["first", "second", "third"], chart
+        assert chart.count(f"{name}, 1000000, 2000000") == 2 and f"{name}, 7654321" in chart, chart
+
+
+def check_constant_comparisons(t):
+    head = "#define K 1\nbyte b; short s; bit f, g; int i; unsigned u : 3; typedef R { byte k }; R r[2];\n"
+    for statement, says in [
+            ("assert(0 <= b <= 5)", "do not chain"), ("(b < s < i) || true", "do not chain"),
+            ("assert(b == s == b || true)", "do not chain"), ("assert((b < s) <= f)", None),
+            ("assert(f == g == f || true)", None), ("assert(b >= 0)", "always true"),
+            ("assert(0 <= r[1].k)", "always true"),
+            ("assert(b < 256)", "0 to 255"), ("assert(f <= K)", "0 to 1"), ("b != -1", "always true"),
+            ("if :: u == 8 :: else fi", "always false"), ("assert(s > -40000)", "-32768 to 32767"),
+            ("assert(s >= 0 && i != -1 && b < 255 && b - 1 < 0)", None), ("b >= 0", None)]:
+        t.file("m.pml", f"{head}init {{ {statement} }}")
+        said = t.run("check", "m.pml").stderr
+        assert said == "" if says is None else said.count("warning:") == 1 and says in said, (statement, said)
+        assert t.run("check", "m.pml", "--warn", "no-suspect").stderr == ""
+    for more in [["--invariant", "b >= 0"], ["--ltl", "[] (0 <= b <= 5)"]]:
+        assert t.run("check", t.file("m.pml", head + "init { b++ }"), *more).stderr.count("warning:") == 1, more
+    dve = "byte b; process P { state s; init s; assert s: %s; trans s -> s { guard b >= 0; }; } system async;"
+    for condition, n in [("0 <= b <= 5", 1), ("b != -1", 1), ("b >= 0", 1), ("b < 5", 0)]:
+        assert t.run("check", t.file("m.dve", dve % condition)).stderr.count("warning:") == n, condition
+
+
+def check_a_varied_macro_whose_value_is_unused(t):
+    t.file("part.h", "byte y = N;\n")
+    for text, more, warns in [("#ifdef N\n#endif", [], True), ("#if defined(N) || defined N\n#endif /* N */", [], True),
+                              ("#ifndef N\n#define N 2\n#endif", [], True), ("#if N\n#endif", [], False),
+                              ('#ifdef N\n#include "part.h"\n#endif', [], False),
+                              ("#ifdef N\n#endif", ["--invariant", "x <= N + 2"], False)]:
+        said = t.run("check", t.file("m.pml", f"{text}\n{PULSE}"), "--vary", "N=0,1", *more,
+                     status=2 if warns else 0).stderr
+        assert said.count("only tests whether N is defined") == warns, (text, said)
+
+
+def check_one_value_works_like_a_definition(t):
+    t.file("m.pml", "#define N 2\nbyte x; active proctype p() { x = N; printf(\"is %d\\n\", x); assert(x == 2) }")
+    t.file("n.pml", "#define N 2\ninit { assert(N == 7) }")
+    one = ["--vary", "N=7"]
+    assert "is 7" in t.run("sim", "m.pml", *one, status=1).stdout
+    assert "x = 7" in t.run("graph", "m.pml", *one).stdout
+    assert t.run("info", "m.pml", "--code", *one).stdout != t.run("info", "m.pml", "--code").stdout
+    assert "1 verified, 1 violated" in t.run("check", "m.pml", "n.pml", *one, status=1).stdout
+    t.run("check", "m.pml", *one, "--all-trails", status=1)
+    assert t.run("check", "-", *one, give=(t.folder / "n.pml").read_text()).stdout.startswith("verified")
+    assert "verified" in t.run("bench", "n.pml", *one, "--repeat", "1", "--table", "json").stdout
+    t.error("sim", "m.pml", "--vary", "N=2..3", says="one value")
+    t.file("big.pml", "#define N 2\nint x; active proctype p() { do :: x < N -> x++ :: x > 0 -> x-- od }")
+    t.run("check", "big.pml", "--vary", "N=5000", "--checkpoint", "c,0.000001", "--max-visits", "3000", status=3)
+    assert t.check("big.pml", "--resume", "c")["states"]["stored"] > 10000
+    t.error("check", "big.pml", "--resume", "c", *one, says="--vary differs")
+
+
+def check_leads_to(t):
+    hint = "write [] (p -> <> q)"
+    t.error("check", t.file("m.pml", PULSE), "--ltl", "x == 1 ~> x == 2", says=hint)
+    t.error("check", t.file("m.pml", PULSE + "ltl { (x == 1) ~> (x == 2) }"), says=hint)
+    assert hint in t.run("automaton", "p ~> q", status=None).stderr
+
+
+def check_listings_of_spin(t):
+    t.file("m.pml", "#define TOP 7\nbyte x;\ninline add(k) { x = x + k }\n"
+           "active proctype p() { L: do :: x < TOP -> atomic { add(1) } :: else -> x = 0 od }\n"
+           "ltl often { [] <> (x == 9) }\n")
+    listing = t.run("spin", "-I", "m.pml").stdout
+    assert "x < 7" in listing and "x = x + 1" in listing and "L:" in listing and "add" not in listing, listing
+    assert "TOP" not in (t.folder / "pan.pre").read_text()
+    assert t.check("pan.pre", status=1)["error"]["kind"] == "acceptance-cycle"
+    t.run("spin", "-a", "m.pml")
+    t.file("n.pml", (t.folder / "m.pml").read_text().replace("ltl", "//"))
+    assert t.check("n.pml", "--claim-file", "_spin_nvr.tmp", status=1)["error"]["kind"] == "acceptance-cycle"
+    t.file("n.pml", "byte x; init { do :: x = 9; x = 0 od }")
+    t.check("n.pml", "--claim-file", "_spin_nvr.tmp")
+
+
+if __name__ == "__main__":
+    sys.exit(main(globals()))
