@@ -23,8 +23,9 @@ struct entry {
 };
 
 static struct {
-  pid_t owner; /* 0: no copies are kept */
-  int file;    /* -1: none */
+  pid_t owner;    /* 0: no copies are kept */
+  int file;       /* -1: none */
+  bool lacks_one; /* the owner has read a pipe without copying it */
 } copies;
 
 static const char no_copy[] =
@@ -107,6 +108,9 @@ const char *pipes_read(struct arena *arena, struct input *in, struct clean_text 
       save(&own, offset, t);
   } else if (getpid() == copies.owner) { /* a single check needs no copy */
     why = read_all(arena, in, t);
+    if (why == NULL && t->length == 0 && copies.lacks_one) /* it has been drained */
+      why = no_copy;
+    copies.lacks_one = true;
   }
   unlock(NULL);
   return why;

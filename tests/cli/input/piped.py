@@ -52,6 +52,12 @@ def check_every_check_gets_the_whole_pipe(t):
                         stdin=file) == SIZES[1:]
 
 
+def check_a_pipe_without_a_copy_is_not_read_as_empty(t):
+    t.environment["TMPDIR"] = str(t.folder / "absent")
+    assert t.run("check", "/dev/stdin", "-q", give=SHELF).stdout.startswith("verified")
+    assert "no copy could be kept" in t.run("mutate", "/dev/stdin", give=SHELF + FITS, status=2).stderr
+
+
 def check_a_named_pipe(t):
     os.mkfifo(t.folder / "fits.ltl")
     process = t.start("check", t.file("m.pml", SHELF), "--vary", "N=1..3", "--claim-file", "fits.ltl")
