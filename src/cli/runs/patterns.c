@@ -121,9 +121,11 @@ static void compare_with_posix(struct pattern *p, const char *line, size_t from,
                                      p->is_ascii ? p->group->begin : from, flags, p->data,
                                      p->limits, p->workspace, p->n_workspace);
   const PCRE2_SIZE *offset = pcre2_get_ovector_pointer(p->data);
-  if (status < PCRE2_ERROR_NOMATCH /* as for a back reference */ ||
-      (is_found == (status >= 0) &&
-       (!is_used || (offset[0] == p->group->begin && offset[1] == p->group->end))))
+  const bool is_same =
+      is_found == (status >= 0) &&
+      (!is_used || (offset[0] == p->group->begin && offset[1] == p->group->end));
+  /* It fails at a back reference, which leaves open whether another alternative is longer. */
+  if (status < PCRE2_ERROR_NOMATCH ? !is_used || strchr(p->source, '|') == NULL : is_same)
     return;
   if (p->loaded->status == 0)
     loaded_fail(p->loaded, EXIT_INVALID,

@@ -182,6 +182,12 @@ def check_patterns_that_posix_reads_differently_are_refused(t):
     t.run(*words, "--only", "open|opened")
 
 
+def check_alternatives_before_a_back_reference_are_refused(t):
+    words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "ab opened\n"), "--ignore"]
+    t.error(*words, r"^(a|ab)\1? ?", says="is ambiguous")
+    t.run(*words, r"(?:)^(ab|a)\1? ?")
+
+
 def check_anchors_see_the_text_before_a_later_match(t):
     t.need("sed")
     lines = ["123 45-6", "aab ab ba", "x1 22y _3", "a-b--a a"]
