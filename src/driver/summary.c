@@ -2,7 +2,6 @@
 #include "driver/summary.h"
 
 #include "driver/attempt/judge.h"
-#include "driver/config/scale.h"
 #include "driver/job/state.h"
 #include "driver/observe/queries.h"
 

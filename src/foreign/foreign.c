@@ -5,7 +5,6 @@
 #include "base/system/object.h"
 #include "native/untracked.h"
 
-#include <assert.h>
 #include <string.h>
 
 static void close_program(void *foreign) {

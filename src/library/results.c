@@ -9,7 +9,6 @@
 #include "base/capture.h"
 
 #include <jansson.h>
-#include <stdlib.h>
 #include <string.h>
 
 const char *cairn_error(struct cairn *c) {

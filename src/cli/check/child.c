@@ -21,7 +21,6 @@
 #include "report/result/vacuous.h"
 
 #include <assert.h>
-#include <errno.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>

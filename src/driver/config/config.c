@@ -3,7 +3,6 @@
 
 #include "driver/config/scale.h"
 
-#include "base/bits.h"
 #include "base/terminal.h"
 #include "search/rules.h"
 

@@ -2,8 +2,6 @@
  * first search, main search or probe. See job.h and state.h. */
 #include "driver/job/state.h"
 
-#include "driver/config/scale.h"
-
 #include "base/clean.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
@@ -15,7 +13,6 @@
 #include "ts/product/product.h"
 
 #include <assert.h>
-#include <string.h>
 
 /* True if the search must check exactly the task's claim and fairness, and not admit more runs
  * for the sake of reductions (stages.h). */

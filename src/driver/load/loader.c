@@ -10,7 +10,6 @@
 #include "driver/load/claim_names.h"
 #include "driver/load/exempt.h"
 
-#include "base/bits.h"
 #include "base/clock.h"
 #include "base/disk.h"
 #include "base/exit_status.h"

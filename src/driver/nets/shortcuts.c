@@ -6,7 +6,6 @@
  * as such, and so are the conditions of CTL and LTL formulas. The solver runs beside the walks,
  * in a process of its own.
  */
-#include "driver/config/scale.h"
 #include "driver/nets/answers.h"
 #include "driver/nets/state.h"
 #include "driver/observe/queries.h"

@@ -9,7 +9,6 @@
 #include "base/source.h"
 
 #include <dirent.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* ---- one file under two names ---- */

@@ -1,7 +1,6 @@
 /* net_plan.c - the tasks that a net adds to the plan. See net_plan.h. */
 #include "driver/plan/net_plan.h"
 
-#include "base/bits.h"
 #include "net/decide/distance.h"
 #include "net/decide/slice.h"
 

@@ -15,7 +15,6 @@
 #include "driver/load/applicable.h"
 #include "driver/methods/reductions.h"
 
-#include "base/bits.h"
 #include "search/frontier/frontier.h"
 #include "ts/memory.h"
 #include "ts/stepper.h"

@@ -6,7 +6,6 @@
 #include "base/graphviz.h"
 
 #include <ctype.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* Whether an expression may be negated, or be an operand, without parentheses. */

@@ -23,7 +23,6 @@
 #include "base/thread.h"
 #include "ts/stepper.h"
 
-#include <string.h>
 #include <time.h>
 
 /* The thread needs little stack: it waits for the compiler, copies files and loads code. */

@@ -14,7 +14,6 @@
 #include "base/source.h"
 #include "base/staged.h"
 
-#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
