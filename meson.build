@@ -44,10 +44,9 @@ dl = is_browser ? none : cc.find_library('dl', required: false)
 math = is_browser ? none : cc.find_library('m', required: false)
 rt = is_browser ? none : cc.find_library('rt', required: false) # timers, before glibc 2.34
 iconv = is_browser ? none : dependency('iconv')
-xml = is_browser ? none : dependency('libxml-2.0')
-xml_linked = xml.partial_dependency(link_args: true, links: true)
+xml = is_browser ? none : dependency('libxml-2.0') # only its headers: see xml_library.h
 c_library = [threads, dl, math, rt, iconv]
-external = [tcc, xxhash, gmp, jansson, zstd, xml_linked] + c_library
+external = [tcc, xxhash, gmp, jansson, zstd] + c_library
 
 include = include_directories('src', 'include')
 # Meson's own. The first python3 of PATH may be a script that looks for one, for half a second each time.
@@ -86,25 +85,20 @@ cairn = executable('cairn', 'src/cli/main.c', c_args: version_flag, include_dire
   dependencies: external, install: true)
 
 # The program of `make dist`: the same objects, with static libraries. Linking the layers would add the shared ones.
-# macOS has libxml2 itself. Elsewhere, that may have been built with ICU, liblzma and zlib.
-static_libraries = is_macos ? [xml_linked] : []
-has_static = true
-needed = {'xxhash': xxhash, 'gmp': gmp, 'jansson': jansson, 'pcre2-8': pcre2, 'zstd': zstd} + (is_macos ? {} : {'xml2': xml})
-foreach name : needed.keys() + (is_macos ? [] : ['icuuc', 'stdc++', 'lzma', 'z'])
+static_libraries = []
+foreach name, shared : {'xxhash': xxhash, 'gmp': gmp, 'jansson': jansson, 'pcre2-8': pcre2, 'zstd': zstd}
   found = cc.find_library(name, static: true, required: false,
-    dirs: '/' / needed.get(name, xml).get_variable(pkgconfig: 'libdir', default_value: 'usr/lib'))
+    dirs: '/' / shared.get_variable(pkgconfig: 'libdir', default_value: 'usr/lib'))
   static_libraries += found.found() ? [found] : []
-  has_static = has_static and (found.found() or name not in needed)
 endforeach
 standalone = []
-if has_static
+if static_libraries.length() == 5
   objects = []
   foreach part : [cairn] + program_parts
     objects += part.extract_all_objects(recursive: true)
   endforeach
-  standalone += executable('cairn-standalone', cc.has_header('unicode/utypes.h') ? ['scripts/no_icu_data.c'] : [],
-    objects: objects, dependencies: [tcc] + static_libraries + c_library,
-    link_args: is_macos ? [] : ['-static-libgcc'], build_by_default: false)
+  standalone += executable('cairn-standalone', objects: objects, dependencies: [tcc] + static_libraries + c_library,
+    build_by_default: false)
 endif
 alias_target('standalone', [cairn] + standalone)
 

@@ -186,7 +186,7 @@ struct ir_process {
   /* With instances, offsets are relative to the frame, also those of local variables and
    * channels. Slot and variable numbers are those of the template's first instance; those of
    * another instance are shifted by a constant. */
-  uint32_t frame_bytes, frame_slot, frame_variable;
+  uint32_t frame_bytes, frame_slot;
   uint32_t priority_offset; /* one byte, if the model uses priorities */
   uint32_t n_instances, n_own_channels;
   uint32_t max_instances; /* bounds those ever created; IR_MAX_LIVE stands for any number */

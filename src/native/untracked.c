@@ -57,8 +57,8 @@ static void spend_one_pass(const struct untracked *u) {
 
 void untracked_snapshot(struct untracked *u) {
   assert(!u->has_mark);
-  c_ranges_find(&u->ranges, u->code, &u->imports, u->list_regions);
-  u->chunks = c_chunks_of(&u->ranges);
+  untracked_ranges_find(&u->ranges, u->code, &u->imports, u->list_regions);
+  u->chunks = untracked_chunks_of(&u->ranges);
   u->memory.has_changed = u->has_witness = false;
   u->memory.variables = NULL;
   u->memory.position = (struct ts_position){0};
@@ -74,12 +74,12 @@ void untracked_after_call(struct untracked *u, uint32_t fragment, int64_t blocks
     return;
   spend_one_pass(u);
   const bool has_new_blocks = object_heap_blocks() > blocks_before;
-  const bool is_thread_local = c_ranges_thread_has_changed(&u->ranges);
-  if (!(has_new_blocks || is_thread_local || c_chunks_differ(&u->chunks)) ||
+  const bool is_thread_local = untracked_ranges_thread_has_changed(&u->ranges);
+  if (!(has_new_blocks || is_thread_local || untracked_chunks_differ(&u->chunks)) ||
       atomic_exchange(&u->has_witness, true))
     return;
-  u->names = c_names_of((struct c_change){&u->chunks, u->code, u->imports.own_errno,
-                                          has_new_blocks, is_thread_local});
+  u->names = untracked_names_of((struct c_change){&u->chunks, u->code, u->imports.own_errno,
+                                                  has_new_blocks, is_thread_local});
   u->memory.variables = u->names.text[0] != '\0' ? u->names.text : NULL;
   if (u->model != NULL)
     u->memory.position = ir_position(u->model->embedded->fragments.at[fragment]->span);
@@ -114,26 +114,35 @@ bool untracked_has_address(const struct untracked *u, const uint8_t *bytes, size
   return false;
 }
 
-/* ---- requests ---- */
+/* ---- requests ----
+ *
+ *   request        the memory afterwards   the mark            what is set aside
+ *   BEGIN, RESET   initial                 dropped
+ *   MARK           unchanged               the memory
+ *   REWIND         the mark
+ *   SET_ASIDE      initial                 dropped             the memory before
+ *   TAKE_BACK      what was set aside      dropped             dropped
+ */
 
 /* Until the memory first changes, these two have nothing to copy. */
 static bool mark(struct untracked *u) {
-  return !u->memory.has_changed || c_chunks_mark(&u->chunks, u->budget);
+  return !u->memory.has_changed || untracked_chunks_mark(&u->chunks, u->budget);
 }
 
 static void restore(const struct untracked *u) {
   if (u->memory.has_changed)
-    c_chunks_restore(&u->chunks);
+    untracked_chunks_restore(&u->chunks);
 }
 
 static void forget_mark(struct untracked *u) {
-  c_chunks_drop_mark(&u->chunks, u->budget);
+  untracked_chunks_drop_mark(&u->chunks, u->budget);
   u->has_mark = u->is_at_mark = false;
 }
 
 static void reset(struct untracked *u) {
   forget_mark(u);
-  if (u->imports.environment != NULL && c_chunks_differ(&u->chunks)) /* other loads share it */
+  if (u->imports.environment != NULL &&
+      untracked_chunks_differ(&u->chunks)) /* other loads share it */
     u->memory.has_changed = true;
   restore(u);
 }
@@ -143,7 +152,7 @@ static void reset(struct untracked *u) {
 static void set_aside(struct untracked *u) {
   u->memory.is_aside = mark(u);
   if (u->memory.is_aside) {
-    c_chunks_swap(&u->chunks);
+    untracked_chunks_swap(&u->chunks);
     restore(u);
   }
   forget_mark(u);
@@ -152,7 +161,7 @@ static void set_aside(struct untracked *u) {
 /* The saved contents replace the other search's mark, and are freed once they are restored. */
 static void take_back(struct untracked *u) {
   forget_mark(u);
-  c_chunks_swap(&u->chunks);
+  untracked_chunks_swap(&u->chunks);
   restore(u);
   forget_mark(u);
   u->memory.is_aside = false;
@@ -218,7 +227,7 @@ void untracked_close(struct untracked *u) {
   if (u == NULL)
     return;
   forget_mark(u);
-  c_chunks_swap(&u->chunks); /* so that what is set aside is freed as a mark */
+  untracked_chunks_swap(&u->chunks); /* so that what is set aside is freed as a mark */
   forget_mark(u);
 }
 

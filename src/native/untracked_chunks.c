@@ -10,7 +10,7 @@ enum { CHUNK_BYTES = 4096 };
 /* Chunks of zeros share this copy. */
 static const uint8_t zeros[CHUNK_BYTES];
 
-struct c_chunks c_chunks_of(const struct c_ranges *ranges) {
+struct c_chunks untracked_chunks_of(const struct c_ranges *ranges) {
   struct c_chunks all = {0};
   for (uint32_t i = 0; i < ranges->shared.n; i++) {
     const struct c_range r = ranges->shared.at[i];
@@ -25,14 +25,14 @@ struct c_chunks c_chunks_of(const struct c_ranges *ranges) {
   return all;
 }
 
-bool c_chunks_differ(const struct c_chunks *all) {
+bool untracked_chunks_differ(const struct c_chunks *all) {
   for (uint32_t i = 0; i < all->n; i++)
     if (memcmp(all->at[i].at, all->at[i].initial, all->at[i].bytes) != 0)
       return true;
   return false;
 }
 
-bool c_chunks_mark(struct c_chunks *all, struct budget *budget) {
+bool untracked_chunks_mark(struct c_chunks *all, struct budget *budget) {
   for (uint32_t i = 0; i < all->n; i++) {
     struct c_chunk *c = &all->at[i];
     if (c->marked == NULL && memcmp(c->at, c->initial, c->bytes) == 0)
@@ -46,7 +46,7 @@ bool c_chunks_mark(struct c_chunks *all, struct budget *budget) {
   return true;
 }
 
-void c_chunks_drop_mark(struct c_chunks *all, struct budget *budget) {
+void untracked_chunks_drop_mark(struct c_chunks *all, struct budget *budget) {
   for (uint32_t i = 0; i < all->n; i++) {
     struct c_chunk *c = &all->at[i];
     if (c->marked != NULL)
@@ -56,7 +56,7 @@ void c_chunks_drop_mark(struct c_chunks *all, struct budget *budget) {
 }
 
 /* Unchanged chunks are not written: they may be untouched pages, or code of libtcc. */
-void c_chunks_restore(const struct c_chunks *all) {
+void untracked_chunks_restore(const struct c_chunks *all) {
   for (uint32_t i = 0; i < all->n; i++) {
     const struct c_chunk *c = &all->at[i];
     const uint8_t *wanted = c->marked != NULL ? c->marked : c->initial;
@@ -65,7 +65,7 @@ void c_chunks_restore(const struct c_chunks *all) {
   }
 }
 
-void c_chunks_swap(struct c_chunks *all) {
+void untracked_chunks_swap(struct c_chunks *all) {
   for (uint32_t i = 0; i < all->n; i++) {
     struct c_chunk *c = &all->at[i];
     uint8_t *marked = c->marked;

@@ -23,15 +23,15 @@ struct c_chunks {
 };
 
 /* Takes the current contents of the shared ranges as the initial ones, in their arena. */
-struct c_chunks c_chunks_of(const struct c_ranges *);
+struct c_chunks untracked_chunks_of(const struct c_ranges *);
 /* True if the memory does not have its initial contents. */
-bool c_chunks_differ(const struct c_chunks *);
+bool untracked_chunks_differ(const struct c_chunks *);
 /* Marks the current contents. False if the budget is exhausted. */
-bool c_chunks_mark(struct c_chunks *, struct budget *);
-void c_chunks_drop_mark(struct c_chunks *, struct budget *);
+bool untracked_chunks_mark(struct c_chunks *, struct budget *);
+void untracked_chunks_drop_mark(struct c_chunks *, struct budget *);
 /* Writes the marked contents, or without a mark the initial ones, back to the memory. */
-void c_chunks_restore(const struct c_chunks *);
+void untracked_chunks_restore(const struct c_chunks *);
 /* Exchanges the marked contents with those that are set aside. The memory stays as it is. */
-void c_chunks_swap(struct c_chunks *);
+void untracked_chunks_swap(struct c_chunks *);
 
 #endif

@@ -64,7 +64,7 @@ static void list_chunk(struct naming *n, const struct c_chunk *c) {
     i = c->at[i] == c->initial[i] ? i + 1 : list_variable(n, c, begin + i) - begin;
 }
 
-struct c_names c_names_of(struct c_change change) {
+struct c_names untracked_names_of(struct c_change change) {
   struct naming n = {.change = change};
   for (uint32_t i = 0; i < change.chunks->n; i++) {
     const struct c_chunk *c = &change.chunks->at[i];

@@ -19,6 +19,6 @@ struct c_names {
   char text[(C_NAMES_MOST + 3) * (C_NAME_BYTES + 4)];
 };
 
-struct c_names c_names_of(struct c_change);
+struct c_names untracked_names_of(struct c_change);
 
 #endif

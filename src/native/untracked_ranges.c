@@ -53,8 +53,8 @@ static void take_thread_block(void *ranges, size_t module, size_t bytes) {
 
 /* Starts with all writable data of the compiled code: a shared object from the system compiler
  * (cc), or the memory block of libtcc. */
-void c_ranges_find(struct c_ranges *all, const struct users_code *code,
-                   const struct imports *imports, untracked_regions *more) {
+void untracked_ranges_find(struct c_ranges *all, const struct users_code *code,
+                           const struct imports *imports, untracked_regions *more) {
   const void *object = code->cc.symbol;
   all->shared.n = all->of_threads.n = 0;
   if (object != NULL) {
@@ -74,7 +74,7 @@ void c_ranges_find(struct c_ranges *all, const struct users_code *code,
     object_thread_blocks(object, take_thread_block, all);
 }
 
-bool c_ranges_thread_has_changed(const struct c_ranges *all) {
+bool untracked_ranges_thread_has_changed(const struct c_ranges *all) {
   for (uint32_t i = 0; i < all->of_threads.n; i++) {
     const struct c_thread_range *r = &all->of_threads.at[i];
     if (memcmp(object_thread_block(r->module) + r->offset, r->initial, r->bytes) != 0)

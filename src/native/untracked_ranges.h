@@ -35,9 +35,9 @@ struct c_ranges {
 };
 
 /* Replaces the ranges by those of this code. `more` may be NULL. */
-void c_ranges_find(struct c_ranges *, const struct users_code *, const struct imports *,
-                   untracked_regions *more);
+void untracked_ranges_find(struct c_ranges *, const struct users_code *, const struct imports *,
+                           untracked_regions *more);
 /* True if the calling thread's variables no longer have their initial contents. */
-bool c_ranges_thread_has_changed(const struct c_ranges *);
+bool untracked_ranges_thread_has_changed(const struct c_ranges *);
 
 #endif

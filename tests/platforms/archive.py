@@ -29,7 +29,6 @@ def use(archive: Path, folder: Path) -> int:
     if sys.platform == "linux":
         steps.run("cairn check models/peterson.dve --json -", '"compiler": "tcc"')
         licences["tcc"] = ["Version 2.1, February 1999"]
-        licences["xml2"] = ["Daniel Veillard"]
     steps.options["env"]["PATH"] += ":" + os.defpath
     steps.run_all(WITH_COMPILER)
     linked = steps.run(f"{'ldd' if sys.platform == 'linux' else 'otool -L'} '{prefix}/bin/cairn'")

@@ -32,6 +32,7 @@ def use_archive(steps: Steps, root: Path) -> None:
     steps.run("cp -r opt/cairn/share/doc/cairn/models .")
     steps.run_all(WITHOUT_COMPILER)
     steps.run("cairn check models/mutex.pml --json -", '"compiler": "tcc"')
+    steps.run("cairn check models/philosophers.pnml", "libxml2", 2)
     for model in ("frogs.c", "bounded-stack.pml --allow-c"):
         steps.run(f"cairn check models/{model}", "compiler", 2)
 

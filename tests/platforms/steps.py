@@ -15,12 +15,13 @@ WITHOUT_COMPILER = [
     ("cairn check models/peterson.dve --threads 2", "verified: no error in 20 states", 0),
     ("cairn check models/peterson.dve --engine symbolic", "verified", 0),
     ("cairn test models/mutex.pml models/lossy.pml models/mutex-wrong.dve", "", 0),
-    ("cairn check models/philosophers.pnml", "verified", 0),
 ]
+# These need a C compiler or libxml2.
 WITH_COMPILER = [
     ("cairn check models/peterson.dve --compiler cc --json -", '"compiler": "cc"', 0),
     ("cairn check models/frogs.c", "violated: invalid end state", 1),
     ("cairn check models/bounded-stack.pml --allow-c", "verified: no error in 423 states", 0),
+    ("cairn check models/philosophers.pnml", "verified", 0),
 ]
 
 

@@ -130,8 +130,9 @@ static void compare_with_posix(struct pattern *p, const char *line, size_t from,
   if (p->loaded->status == 0)
     loaded_fail(p->loaded, EXIT_INVALID,
                 "--%s '%.100s' is ambiguous: in '%.60s', POSIX would take the longest match%s; "
-                "put longer alternatives first, or begin with (?:) for Perl's meaning",
-                p->option, p->source, line, p->is_ascii ? "" : " and read single bytes");
+                "%sbegin with (?:) for Perl's meaning",
+                p->option, p->source, line, p->is_ascii ? "" : " and read single bytes",
+                strchr(p->source, '|') != NULL ? "put longer alternatives first, or " : "");
   arena_fail(p->loaded->arena);
 }
 

@@ -1,7 +1,8 @@
 /* bounded.c - see bounded.h.
  *
- * A search knows nothing of its bounds. It calls may_go_on() in its pauses, and is told at
- * which work to call again. That depends only on counts, so equal runs stop at the same state.
+ * The bounds are not part of the search. It calls may_go_on() in its pauses, which returns the
+ * work at which to call again. That depends only on counts, so equal runs stop at the same
+ * state.
  */
 #include "driver/schedule/bounded.h"
 

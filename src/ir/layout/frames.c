@@ -269,14 +269,13 @@ static void place_own_channel(struct frames *f, struct ir_channel *c, uint64_t b
 static void place_frame(struct frames *f, struct ir_process *p, uint64_t base, bool first) {
   const struct ir_model *m = f->model;
   f->offset = base + (m->has_tags ? 1 : 0);
-  uint32_t frame_slot = f->slots.n, frame_variable = f->variables.n;
+  uint32_t frame_slot = f->slots.n;
   if (m->uses_priority) {
     p->priority_offset = m->has_tags; /* the same in all frames */
     place(f, "_priority", &byte_type, 8, 1, p->span)->is_priority = true;
   }
   if (first) {
     p->frame_slot = frame_slot;
-    p->frame_variable = frame_variable;
     p->location_slot = f->slots.n;
     p->component = f->component;
     p->location_bytes = bytes_of(bits_for(p->n_locations));

@@ -115,7 +115,7 @@ def use_package(w, package):
     status, shown = w.run("dpkg-deb", "--field", str(package), "Depends")
     w.expect("dependencies have versions", status == 0 and "libc6 (>= " in shown and "tcc (>= " in shown, shown)
     status, shown = w.run("dpkg-deb", "--field", str(package), "Recommends")
-    optional = ["gcc"] + ["openmpi-bin"] * (w.clone / "build" / "cairn-mpi.so").exists()
+    optional = ["gcc", "libxml2"] + ["openmpi-bin"] * (w.clone / "build" / "cairn-mpi.so").exists()
     w.expect("what is optional is recommended", status == 0 and all(name in shown for name in optional), shown)
     root = w.folder / "package"
     w.run("dpkg-deb", "--extract", str(package), str(root))

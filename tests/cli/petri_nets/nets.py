@@ -77,6 +77,25 @@ RING = net(place("at", sort=use("S"), marking='<useroperator declaration="s2"/>'
            enum("S", ["s0", "s1", "s2", "s3"]) + variable("x", "S"))
 
 
+def check_library_is_loaded_for_nets_only(t):
+    (t.folder / "broken").mkdir()
+    for name in ("libxml2.so.2", "libxml2.so.16"):
+        t.file("broken/" + name, "this is no library")
+    t.environment["LD_LIBRARY_PATH"] = str(t.folder / "broken")
+    t.file("m.pml", "active proctype p() { skip }\n")
+    t.run("check", "m.pml")
+    t.file("m.pnml", COUNTER)
+    t.error("check", "m.pnml", says="install libxml2")
+
+
+@large
+def check_library_is_counted(t):
+    t.file("m.pml", "active proctype p() { skip }\n")
+    t.file("m.pnml", COUNTER)
+    t.run("check", "m.pml", "--memory", t.room(1.3))
+    t.error("check", "m.pnml", "--memory", t.room(1.3), status=3, says="memory budget was reached")
+
+
 def count(t, text, *words):
     t.file("m.pnml", text)
     answer = t.check("m.pnml", "--property", "safety", "--self-check", *words)

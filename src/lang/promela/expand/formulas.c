@@ -131,10 +131,10 @@ static const char *claim_text(struct expand_writer *w, const struct format_autom
     format_never(claim.out, a);
   char *text = capture_close(&claim);
   arena_at_close(w->arena, free, text);
-  if (text == NULL)
+  const char *rest = text == NULL ? NULL : strchr(text, '\n');
+  if (rest == NULL)
     arena_fail(w->arena);
-  const size_t head = strcspn(text, "\n");
-  return arena_text(w->arena, text + head, claim.size - head - 1);
+  return arena_text(w->arena, rest, strlen(rest) - 1);
 }
 
 /* The propositions become macros. False if the automaton would be too large. */

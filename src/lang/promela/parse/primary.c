@@ -383,7 +383,6 @@ struct promela_expr *promela_parse_primary(struct promela_parser *p) {
   case PROMELA_T_NFULL:
     return parse_function(p, PROMELA_NFULL, true);
   case PROMELA_T_ENABLED:
-    p->model->uses_enabled = true;
     promela_note_use(p, &p->model->status_use);
     return parse_function(p, PROMELA_ENABLED, false);
   case PROMELA_T_PC_VALUE:
@@ -397,7 +396,6 @@ struct promela_expr *promela_parse_primary(struct promela_parser *p) {
   case PROMELA_T_TIMEOUT:
     return parse_keyword(p, PROMELA_TIMEOUT, 0);
   case PROMELA_T_NP:
-    p->model->uses_np = true;
     if (!promela_in_claim(p)) {
       promela_error(p, p->token.position,
                     "'np_' can only be used in a never claim or a formula");
