@@ -33,9 +33,9 @@ void met_conditions_enable(struct met_conditions *met, const struct ts_mover *mo
 }
 
 void met_conditions_end_step(struct met_conditions *met, uint32_t step) {
-  for (struct met_condition *c = met->at; c < met->at + met->n; c++)
-    if (c->counted != step && c->disabled == 0)
-      c->disabled = step;
+  for (uint32_t i = 0; i < met->n; i++)
+    if (met->at[i].counted != step && met->at[i].disabled == 0)
+      met->at[i].disabled = step;
 }
 
 /* The ways to meet a condition, the most telling first. */
