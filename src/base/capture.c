@@ -13,7 +13,8 @@ char *capture_close(struct capture *c) {
   const bool has_failed = c->out != NULL && ferror(c->out) != 0;
   if ((c->out != NULL && fclose(c->out) != 0) || has_failed) {
     free(c->text);
-    *c = (struct capture){0};
+    c->text = NULL;
+    c->size = 0;
   }
   c->out = NULL;
   return c->text;

@@ -67,7 +67,7 @@ static bool parse_size(const char *text, uint64_t *size) {
   const char *end = ascii_is_digit(*text) ? parse_decimal(text, &number) : NULL;
   if (end == NULL || end[-1] == '.')
     return false;
-  const char *unit = memchr(units, *end & ~0x20, strlen(units));
+  const char *unit = memchr(units, *end & ~0x20, sizeof units - 1);
   if (unit != NULL)
     number = ldexp(number, 10 * (int)(unit - units + 1));
   *size = number < 0x1p64 ? (uint64_t)number : UINT64_MAX;

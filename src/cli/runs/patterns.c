@@ -394,6 +394,13 @@ static const char *read_key_syntax(struct key_syntax *k, const char *c, bool is_
   return *c == '\0' ? c : c + 1;
 }
 
+static bool has_empty_first_alternative(const char *source) {
+  for (const char *c = source; *c != '\0'; c = end_of_item(c) + 1)
+    if (c[0] == '(' && c[1] == '|')
+      return true;
+  return false;
+}
+
 bool pattern_use_for_keys(struct pattern *p) {
   struct key_syntax k = {.pattern = p};
   const char *why = NULL;
@@ -402,6 +409,9 @@ bool pattern_use_for_keys(struct pattern *p) {
     c = read_key_syntax(&k, c, p->n_groups == 0);
   if (k.repeats_group)
     why = "repeats a group, which keeps only its last match; put the whole key in parentheses";
+  else if (p->is_posix && has_empty_first_alternative(p->source))
+    why = "is ambiguous: POSIX tries an empty alternative last, and Perl in its place; put it "
+          "last, or begin with (?:) for Perl's meaning";
   else if (k.inside == ONE_TEXT && (p->n_groups <= 1 || k.outside == ONE_TEXT))
     why = "gives every line the same key; write {KEY} for a field, or match the id, as in "
           "id=([0-9]+)";

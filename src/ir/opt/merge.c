@@ -314,7 +314,7 @@ static bool apply_rule(const struct merge *m, struct graph *g) {
     spare_marked(m, g);
   for (uint32_t l = 0; l < g->process->n_locations; l++) {
     const bool enables = m->has_timeout || approaches[l];
-    if (m->model->uses_priority &&
+    if (m->priorities.of != NULL &&
         (m->model->may_stall || approaches[l] ||
          m->priorities.of[g->process->index].high > m->priorities.all.low))
       g->local[l] = false;

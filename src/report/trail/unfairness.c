@@ -31,9 +31,9 @@ static bool is_first_starved(const struct cycle *cycle, const struct cycle_idler
 /* The end of the sentence "write 'fair". */
 static const char *place_of(const struct roster *types, struct arena *arena) {
   const char *first = types->range[0].first;
-  return types->n > 1 ? "' before its proctype"
-                      : arena_printf(arena, " %s%s'",
-                                     strcmp(first, "init") == 0 ? "" : "proctype ", first);
+  return types->n != 1 ? "' before its proctype"
+                       : arena_printf(arena, " %s%s'",
+                                      strcmp(first, "init") == 0 ? "" : "proctype ", first);
 }
 
 static const char *advise_processes(const struct roster *types, bool is_strong,
@@ -84,11 +84,11 @@ static const char *lines_like(const struct cycle *cycle, const struct untaken_op
 
 /* A mark on an option assumes less than one on a process, so options come first. */
 static const char *advise_untaken(const struct cycle *cycle, struct arena *arena) {
-  const struct untaken_option *o = cycle->untaken.at, *end = o + cycle->untaken.n;
+  const struct untaken_option *o = cycle->untaken.at, *last = o + cycle->untaken.n - 1;
   struct roster types = {0};
-  while (o < end && o->starved != NULL)
+  while (o->starved != NULL && o != last)
     o++;
-  if (o == end) {
+  if (o->starved != NULL) {
     roster_add(&types, ts_written_type(cycle->untaken.at->starved));
     return advise_processes(&types, needs_strong(cycle, cycle->untaken.at), arena);
   }

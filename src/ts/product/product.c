@@ -303,7 +303,7 @@ static int32_t stutter_steps(const struct expansion *s, struct ts_event *cursor,
 static int32_t system_steps(const struct expansion *s, struct ts_event *cursor,
                             const uint64_t *skip, bool *any) {
   struct ts_batch *out = s->out;
-  const uint32_t max = s->p->max_edges;
+  const uint32_t max = s->p->max_edges, n_edges = s->n_edges;
   struct ts_event inner = {cursor->action, cursor->choice / max};
   uint32_t from = enabled_from(s, cursor->choice % max);
   for (int32_t status = TS_MORE; status == TS_MORE;) {
@@ -313,9 +313,9 @@ static int32_t system_steps(const struct expansion *s, struct ts_event *cursor,
       *cursor = (struct ts_event){inner.action, inner.choice * max};
       return TS_MORE;
     }
-    const bool partial = from > 0 || left < s->n_edges;
+    const bool partial = from > 0 || left < n_edges;
     const struct ts_event wanted = inner;
-    status = system_successors(s, &inner, skip, partial ? 1 : left / s->n_edges, &found);
+    status = system_successors(s, &inner, skip, partial ? 1 : left / n_edges, &found);
     if (status == TS_STOPPED)
       return TS_STOPPED;
     *any = *any || found > 0;

@@ -178,6 +178,7 @@ def check_patterns_that_posix_reads_differently_are_refused(t):
             t.error(*words, option, pattern, says="is ambiguous")
     t.file("a.log", "tx12 opened\n")
     t.error(*words, "--split", "tx[0-9]|tx[0-9]+", says="is ambiguous")
+    t.error(*words, "--split", "tx(|1)([0-9]*)", says="is ambiguous")
     t.file("a.log", "opened\n")
     t.run(*words, "--only", "open|opened")
 

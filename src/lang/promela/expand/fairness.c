@@ -170,7 +170,7 @@ static void open_steps(struct walk *k, const struct promela_stmt *stmt,
     refuse_step(w, stmt->span, "a label or loop at the start of an option or block");
   if (stmt->kind == PROMELA_BLOCK || stmt->kind == PROMELA_ATOMIC) {
     open_steps(k, expand_first(stmt->body), chain, false);
-  } else if (!is_selection(stmt)) {
+  } else if (!is_selection(stmt) && chain != NULL) {
     expand_note(w, stmt, EXPAND_TEXT(w, "%u + _pid", number_of(k, chain->mark)));
     add_taken(k, chain);
   }

@@ -546,8 +546,9 @@ static struct ir_expr *unchanged(struct promela_lower *l, const struct promela_e
     add_scalars(l, e->arguments.at[i], &now);
     add_scalars(l, e->arguments.at[i], &before);
   }
-  struct ir_expr *all =
-      now.n == 0 ? lower_constant(l, 1, e->span) : all_equal(l, now.at, before.at, now.n);
+  assert(now.n == before.n);
+  struct ir_expr *all = now.n == 0 || before.n == 0 ? lower_constant(l, 1, e->span)
+                                                    : all_equal(l, now.at, before.at, now.n);
   all->span = e->span;
   return all;
 }
