@@ -91,18 +91,20 @@ static const char *state_name(struct expand_writer *w, const struct buchi *b, ui
 static struct label part_of(struct arena *arena, struct label label, bool stops) {
   const uint64_t both = STOP | ROUND;
   struct label part = {0};
-  for (const struct label_cube *c = label.at; c < label.at + label.n; c++)
-    if (((stops ? c->no : c->yes) & STOP) == 0) {
-      const struct label_cube cube = {stops ? c->yes & ~both : c->yes, c->no & ~both};
+  for (uint32_t k = 0; k < label.n; k++) {
+    const struct label_cube *c = &label.at[k];
+    const struct label_cube cube = {stops ? c->yes & ~both : c->yes, c->no & ~both};
+    if (((stops ? c->no : c->yes) & STOP) == 0)
       part = label_or(arena, part, label_of_cube(arena, cube));
-    }
+  }
   return part;
 }
 
 static const char *label_text(struct expand_writer *w, struct label label,
                               const char *const *atom) {
   const char *text = "";
-  for (const struct label_cube *c = label.at; c < label.at + label.n; c++) {
+  for (uint32_t k = 0; k < label.n; k++) {
+    const struct label_cube *c = &label.at[k];
     const char *cube = (c->yes | c->no) == 0 ? "true" : "";
     for (uint32_t i = 0; i < LTL_ATOMS; i++)
       if (((c->yes | c->no) >> i & 1) != 0)
