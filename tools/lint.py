@@ -56,7 +56,7 @@ def check_cppcheck(root, build, everything=False):
     cache.mkdir(exist_ok=True)
     command = ["cppcheck", "--quiet", "--std=c11", "--language=c", "--inline-suppr", "--error-exitcode=1",
                "--enable=warning,performance,portability", f"--cppcheck-build-dir={cache}",
-               f"-j{JOBS}", "-D_GNU_SOURCE", "-I", "src"]
+               f"-j{JOBS}", "-D_GNU_SOURCE", "-D_Noreturn=__attribute__((noreturn))", "-I", "src"]
     command += [f"--suppress={name}" for name in CPPCHECK_LEAVES] + [str(file.relative_to(root)) for file in files]
     return subprocess.run(command, cwd=root).returncode if files else 0
 

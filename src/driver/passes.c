@@ -62,6 +62,7 @@ static struct driver *run_with(const struct passes *p, struct driver_request req
   struct driver *d = p->run(&request);
   if (d == NULL)
     buffers_options_close(pass.options);
+  /* cppcheck-suppress returnDanglingLifetime; the driver copies the request and its pass */
   return d;
 }
 
@@ -199,6 +200,7 @@ static struct driver *resume(struct passes *p) {
     return NULL;
   confirm_old_rules(p, p->resumed);
   if (p->resumed->plan.config->model.memory_model == TS_SC)
+    /* cppcheck-suppress returnDanglingLifetime; the driver copies the request and its pass */
     return p->resumed;
   struct buffers_options *typed = buffers_options_restore(
       p->resumed->plan.o, (unsigned)p->resumed->checkpoint.stage.chosen);

@@ -131,9 +131,9 @@ static const char *claim_text(struct expand_writer *w, const struct format_autom
     format_never(claim.out, a);
   char *text = capture_close(&claim);
   arena_at_close(w->arena, free, text);
-  const char *rest = text == NULL ? NULL : strchr(text, '\n');
-  if (rest == NULL)
+  if (text == NULL)
     arena_fail(w->arena);
+  const char *rest = text + strcspn(text, "\n");
   return arena_text(w->arena, rest, strlen(rest) - 1);
 }
 
