@@ -114,7 +114,9 @@ bool untracked_has_address(const struct untracked *u, const uint8_t *bytes, size
   return false;
 }
 
-/* ---- requests ----
+/* ---- requests ---- */
+
+/* What each request does:
  *
  *   request        the memory afterwards   the mark            what is set aside
  *   BEGIN, RESET   initial                 dropped

@@ -189,6 +189,7 @@ def check_signals_reach_a_check_of_c(t):
         send(process.pid, number)
         return process.communicate(timeout=HANG_SECONDS)[0], process.returncode
 
+    del t.environment["CAIRN_CLOCK"]  # The work clock would sleep through thousands of steps before it polls.
     t.file("m.pml", 'int x;\ninit { c_code { fputs("begun\\n", stderr); }; do :: x++; c_code { usleep(1000); } od }')
     for send in os.kill, os.killpg:
         for number in signal.SIGINT, signal.SIGTERM, signal.SIGUSR1:

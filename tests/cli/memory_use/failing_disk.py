@@ -45,7 +45,7 @@ ssize_t pread(int fd, void *to, size_t n, off_t at) {
     return got;
   if (++reads == setting("DAMAGED_READ"))
     *(char *)to ^= 1;
-  if (setting("DAMAGED_READ") == 0)
+  if (setting("DAMAGED_READ") >= 0)
     fputs("read\n", stderr);
   return got;
 }
@@ -74,14 +74,22 @@ def tight_budget(t, mib):
     return t.room(mib)
 
 
+def run_with_damage(t, words, read):
+    """Damages this read. How many there are varies with the resident memory, so a shorter run is repeated."""
+    t.environment["DAMAGED_READ"] = str(read)
+    done = t.run(*words, status=None)
+    reads = done.stderr.count("read\n")
+    return done if reads >= read else run_with_damage(t, words, reads)
+
+
 def expect_damage_noticed(t, words, status, tries):
     """Damages the first, the last and some other reads. The undamaged command has this status."""
     t.environment["DAMAGED_READ"] = "0"
     reads = t.run(*words, status=status).stderr.count("read\n")
     assert reads > tries, (words, reads)
     for i in range(tries):
-        t.environment["DAMAGED_READ"] = str(1 + i * (reads - 1) // (tries - 1))
-        done = t.run(*words, status=3)
+        done = run_with_damage(t, words, 1 + i * (reads - 1) // (tries - 1))
+        assert done.returncode == 3, (words, i, done.stdout)
         assert "a block is damaged" in done.stdout + done.stderr and "fault of" not in done.stdout, (words, i, done)
 
 
