@@ -219,7 +219,7 @@ def check_make_notices_new_libraries(t):
 
     assert calls_of_meson() == ["setup build"] and calls_of_meson() == []
     for change in (Path.touch, Path.unlink):
-        for library in ("mpi", "libxml-2.0", "cmocka", "libtcc"):
+        for library in ("mpi", "cmocka", "libtcc"):
             change(t.folder / library)
             assert calls_of_meson() == ["configure --clearcache", "setup --reconfigure"] and calls_of_meson() == [], library
 

@@ -319,7 +319,7 @@ class Promela(Statements):
         text = self.surroundings(processes) + processes + self.properties(processes)
         if self.members and self.proctypes[-1].me == "$I":
             first = self.proctypes[-1].pids[0]
-            text = re.sub(r"\bP\[(\d)\]", lambda m: f"P{int(m[1]) - first}[{m[1]}]", text)
+            text = re.sub(r"(⟦.|\b)P\[(\d)\]", lambda m: f"{m[1]}P{int(m[2]) - first}[{m[2]}]", text)
             text = re.sub(r"(⟦.|\b)P(?=[\[@:])", r"\1P0", text)
         return Model("// replicated\n" * bool(self.members) + self.globals(text) + text, ".pml")
 
