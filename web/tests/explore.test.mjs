@@ -205,8 +205,8 @@ scene("the guides open their models and run their checks, and the syntax fits a 
   assert(await page.locator("#syntax .sheet").evaluate(e => e.scrollHeight <= e.clientHeight && e.scrollWidth <= e.clientWidth));
   await sees(page, "#syntax", "d_step");
   await press(page, "Tutorial");
-  await page.locator('#tutorial [data-options$="--fairness strong"]').click();
-  await sees(page, "#verdict", /verified.*under strong fairness/);
+  await page.locator('#tutorial [data-options*="starve.trail"]').click();
+  await sees(page, "#verdict", /violated: ltl .* a cycle of/);
   for (const [title, name, file] of [["Patterns", "patterns", "tasks/patterns.md"], ["Modelling", "modelling", "start/modelling.md"]]) {
     await press(page, title);
     const stages = new Set(readFileSync(join(ROOT, "docs", file), "utf8").match(/(?<=\]\(\.\.\/\.\.\/models\/)[\w-]+\.pml/g));

@@ -59,13 +59,16 @@ scene("the tutorial, from a typing mistake to a fair lasso", async page => {
   await page.locator("#formula").fill("[] (user[0]@waits -> <> user[0]@works)");
   await page.getByLabel("Fairness").selectOption("weak");
   await checks(page, /a cycle of 6, under weak fairness$/);
-  await sees(frameOf(page), "#cycle", "weakly fair, but strongly unfair");
+  await sees(frameOf(page), "#cycle", "write 'strongly fair proctype user'");
   await picture(page, "lasso");
   const typed = spawnSync("sh", ["-c", await page.locator(".command code").textContent()],
     { cwd: folder, encoding: "utf8", env: { ...process.env, PATH: `${dirname(NATIVE)}:${process.env.PATH}` } });
   assert.equal(typed.stdout.split("\n")[0], await page.locator("#verdict span").last().textContent());
   await page.getByLabel("Fairness").selectOption("strong");
   await checks(page, /^verified: no error in 28 states \(exact\), under strong fairness/);
+  await page.getByLabel("Fairness").selectOption("none");
+  await write(page, readFileSync(join(folder, "lock.pml"), "utf8").replace("proctype", "strongly fair proctype"));
+  await checks(page, /^verified: no error in 28 states \(exact\), under stated fairness/);
 });
 
 scene("a verdict for each property, and a simulation, on a small dark screen", async page => {
