@@ -35,7 +35,7 @@ export class RunView {
 
   private select(selection: Selection): void {
     const { step, isLast, height, failing, executed, processes } = selection, isNew = step !== this.selection?.step;
-    const isFirst = !this.selection;
+    const isFirst = !this.selection?.height; // a frame may report before it has been laid out
     this.selection = selection;
     this.view.isChart = selection.isChart;
     this.content.style.setProperty("--needed", `${height}px`);
