@@ -16,7 +16,7 @@
 static bool check_stdout(struct options *o) {
   static const enum option file[] = {OPTION_JSON, OPTION_SVG, OPTION_HTML};
   const enum option shown[] = {
-      OPTION_INTERACTIVE, OPTION_SEQUENCE, OPTION_STATS,
+      OPTION_INTERACTIVE, OPTION_SEQUENCE, OPTION_COLUMNS, OPTION_STATS,
       o->command == COMMAND_SIM || o->command == COMMAND_TRAIL ? OPTION_QUIET : OPTION_VERBOSE};
   for (uint32_t i = 0; i < COUNT_OF(file); i++)
     for (uint32_t k = 0; k < COUNT_OF(shown); k++)
@@ -201,6 +201,11 @@ static bool check_conflicts(struct options *o) {
        "a trail cannot be built without parent pointers"},
       {COMMAND_TRAIL, OPTION_QUIET, OPTION_FULL, "only the model's own output is shown"},
       {COMMAND_TRAIL, OPTION_QUIET, OPTION_SEQUENCE, "only the model's own output is shown"},
+      {COMMAND_TRAIL, OPTION_QUIET, OPTION_COLUMNS, "only the model's own output is shown"},
+      {COMMAND_SIM, OPTION_QUIET, OPTION_COLUMNS, "only the model's own output is shown"},
+      {COMMAND_TRAIL, OPTION_COLUMNS, OPTION_FULL, "a table shows only its columns"},
+      {COMMAND_TRAIL, OPTION_COLUMNS, OPTION_SEQUENCE, "a run is shown in one form"},
+      {COMMAND_SIM, OPTION_COLUMNS, OPTION_SEQUENCE, "a run is shown in one form"},
       {COMMAND_SIM, OPTION_INTERACTIVE, OPTION_SEED,
        "an interactive simulation makes no random choices"},
       {COMMAND_SIM, OPTION_INTERACTIVE, OPTION_STEPS,
