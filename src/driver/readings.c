@@ -71,7 +71,7 @@ static void blame_guesses(struct driver *d, const struct driver *unused) {
     if (!has_run(attempt_of(d, i)) || attempt_of(d, i)->outcome.reason != NULL)
       continue;
     struct attempt *a = tasks_for_report(&d->job.tasks, i);
-    const struct reordering found = reordering_find(a->system.base, &a->result.error.trail,
+    const struct reordering found = reordering_find(a->system.base, &a->result.error, NULL,
                                                     d->loaded.budget, d->loaded.arena);
     weak_memory_blame(&a->outcome, found.guess, d->loaded.arena);
     outcome_judge(&a->outcome);

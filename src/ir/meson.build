@@ -8,7 +8,7 @@ ir_sources = [
   'deps/guards.c', 'deps/instance_sets.c', 'deps/sequence_access.c', 'deps/slot_set.c',
   'deps/static_access.c', 'deps/step_accesses.c', 'deps/steps.c',
   'explain/channel_wait.c', 'explain/evaluate.c', 'explain/execute.c', 'explain/explain.c',
-  'explain/edge_index.c', 'explain/growth.c', 'explain/handlers.c',
+  'explain/deciding.c', 'explain/edge_index.c', 'explain/growth.c', 'explain/handlers.c',
   'explain/failing.c', 'explain/marks.c', 'explain/reason.c', 'explain/sentence.c',
   'layout/channels.c', 'layout/frames.c', 'layout/globals.c', 'layout/instance_constants.c',
   'layout/largest.c', 'layout/layout.c', 'layout/process_slots.c', 'layout/spawn_bounds.c', 'layout/spawn_walk.c',

@@ -53,7 +53,8 @@ struct ir_effect {
   struct span span;
   struct ir_expr *target; /* VARIABLE, ELEMENT or FOREIGN */
   struct ir_expr *value;
-  const char *text; /* PRINT: the format, with escapes resolved; see struct ts_print */
+  const char *text;  /* PRINT: the format, with escapes resolved; see struct ts_print */
+  const char *shown; /* ASSERT: replaces a long `text` in reports; or NULL */
   const struct ts_spin_text *spin_text; /* ASSERT: as in struct ts_fault */
   struct ir_process *process;
   const struct ir_fragment *fragment;
@@ -86,6 +87,7 @@ struct ir_mark {
   uint32_t effect; /* before which its expressions are evaluated; TS_NONE: with the guard */
   const struct ir_expr *condition; /* NULL: true */
   const struct ir_expr *reference, *value;
+  uint32_t entry; /* of a commit under TSO: what stands for its cell in ir_process.order */
 };
 
 struct ir_edge {
@@ -181,6 +183,7 @@ struct ir_process {
     struct ir_buffer *at;
     uint32_t n, capacity;
   } buffers;
+  struct ir_variable *order; /* under TSO: the cells of its delayed stores, oldest first */
   /* filled by ir_layout(): */
   uint32_t component, location_offset, location_slot, location_bytes;
   /* With instances, offsets are relative to the frame, also those of local variables and

@@ -206,6 +206,7 @@ struct ir_expr {
     struct ir_expr *c;
   };
   struct ir_expr *a, *b;
+  const char *macro; /* for reports: the call of a macro that is just this condition, or NULL */
 };
 
 /* The third operand, or NULL. */

@@ -8,7 +8,7 @@ report_lib = static_library('report', files(
   'trail/sequence_svg.c', 'trail/sequence_text.c', 'trail/steps.c', 'trail/trailfile.c',
   'trail/steps_label.c', 'trail/details.c', 'trail/filter.c', 'trail/sequence_json.c', 'trail/waiters.c',
   'trail/claim_end.c', 'trail/roster.c', 'trail/statements.c', 'trail/why.c',
-  'trail/reordering.c', 'trail/unfairness.c', 'trail/untaken.c', 'trail/writers.c',
+  'trail/origins.c', 'trail/reordering.c', 'trail/stale_loads.c', 'trail/unfairness.c', 'trail/untaken.c', 'trail/writers.c',
   'graph/aut.c', 'graph/dot.c',
   'result/abstracted.c', 'result/activities.c', 'result/advice.c', 'result/answers.c', 'result/audit.c',
   'result/checked.c', 'result/expected.c', 'result/sets.c', 'result/statistics.c', 'result/statistics_json.c', 'result/junit.c',

@@ -110,6 +110,7 @@ struct claim {
       *alias; /* another name that selects it, or NULL; the automata of a file share one */
   const char *description;     /* "ltl p", "never claim never_0" */
   const char *text;            /* its formula, if the description has only the name; or NULL */
+  const char *constants;       /* says which of its conditions are constant; or NULL */
   struct ts_position position; /* in the model; none if it comes from the command line */
   bool is_requested;           /* supplied by the user, not by the model */
   bool continues_file;         /* an automaton after the first of its file */

@@ -198,6 +198,7 @@ struct ts_spin_text {
  * zero. */
 struct ts_fault {
   const char *message; /* one sentence, without the position */
+  const char *key;     /* identifies it in trail files; NULL: the message does */
   struct ts_position position;
   const struct ts_spin_text *spin_text; /* an assertion's text, under --spin; else NULL */
   bool is_assertion;  /* even if the event never ends, and so has no successor */

@@ -132,6 +132,7 @@ struct ts_mark {
    * whose buffer it waits. Under TS_RA that is TS_NONE. */
   int32_t newer;
   uint32_t writer;
+  uint32_t n_older; /* for TS_MARK_COMMIT under TSO: the stores before it in the buffer */
 };
 
 #endif

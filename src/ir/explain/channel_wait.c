@@ -2,6 +2,7 @@
  * matching message, or a rendezvous partner. */
 #include "ir/explain/channel_wait.h"
 
+#include "ir/step/interpreter.h"
 #include "ts/describe/value.h"
 
 /* A send or receive, whether the edge names its channel (DVE) or computes its number
@@ -99,71 +100,127 @@ bool channel_has_mismatch(const struct evaluation *e, const struct ir_edge *edge
          evaluate_message(e, o) == TS_NONE;
 }
 
+uint32_t channel_first_cell(const struct evaluation *e, const struct ir_edge *edge) {
+  return buffered(e, channel_op_of(e, edge).channel)->cells[0];
+}
+
+const char *channel_leftover(struct arena *arena, const struct evaluation *e) {
+  enum { MAX_NAMED = 3 };
+  const char *text = NULL;
+  for (uint32_t i = 0, n = 0; i < ts_notes(e->shape)->n_channels && n <= MAX_NAMED; i++) {
+    const struct ts_channel *c = buffered(e, i);
+    if (c == NULL || !ts_slot_exists(e->shape, c->count, e->state) || count(e, c) == 0)
+      continue;
+    const char *more =
+        count(e, c) > 1 ? arena_printf(arena, " and %u more", count(e, c) - 1) : "";
+    const char *entry = n++ == MAX_NAMED ? "…"
+                                         : arena_printf(arena, "%s still holds <%s>%s", c->name,
+                                                        message_text(arena, e, c, 0), more);
+    text = text == NULL ? entry : arena_printf(arena, "%s, %s", text, entry);
+  }
+  return text;
+}
+
 /* ---- rendezvous ---- */
 
+/* How far a process gets towards the rendezvous. */
+enum readiness { ABSENT, SUSPENDED, GUARD_FAILS, MISMATCH, READY };
+
 struct partner {
-  const char *name; /* a process that is at the opposite operation, or NULL */
-  bool guard_holds; /* its guard is not known to be false */
+  const char *name;
+  enum readiness readiness;
   uint32_t line;
 };
 
+/* One half of a rendezvous. */
+struct half {
+  const struct evaluation *e;
+  const struct ir_edge *edge;
+};
+
+static bool is_false(const struct evaluation *e, const struct ir_expr *x) {
+  const struct ir_value value = x == NULL ? ir_unknown : evaluate(e, x);
+  return value.known && value.value == 0;
+}
+
+/* True if a field is known to differ from what the receive requires. */
+static bool differs(const struct ts_channel *c, struct half sender, struct half receiver) {
+  const struct ir_operation *send = sender.edge->operation, *receive = receiver.edge->operation;
+  for (uint32_t i = 0;
+       send != NULL && i < MIN_OF(send->n_values, receive->n_values) && i < c->n_fields; i++) {
+    const struct ir_expr *x = receive->value[i];
+    if (x->kind != IR_MATCH && x->kind != IR_CONST)
+      continue;
+    const struct ir_type type = {.bits = c->field[i].bits, .is_signed = c->field[i].is_signed};
+    const struct ir_value sent = evaluate(sender.e, send->value[i]);
+    const struct ir_value wanted = evaluate(receiver.e, x->kind == IR_MATCH ? x->a : x);
+    if (sent.known && wanted.known && step_fit(sent.value, &type) != wanted.value)
+      return true;
+  }
+  return false;
+}
+
 /* Records in *out an edge from the current location of `other` that has the opposite operation,
- * preferring one whose guard holds. */
-static void find_in(const struct evaluation *other, const struct ir_process *p,
-                    const char *name, struct channel_op op, struct partner *out) {
+ * if it is readier. */
+static void find_in(struct half own, const struct evaluation *other, const struct ir_process *p,
+                    const char *name, struct partner *out) {
+  const struct channel_op op = channel_op_of(own.e, own.edge);
+  const struct ts_channel *c = &ts_notes(other->shape)->channel[op.channel];
   const uint32_t at = evaluate_location(other, p, other->instance);
-  for (uint32_t i = 0; i < p->n_edges && !out->guard_holds; i++) {
-    const struct ir_edge *edge = &p->edge[i];
+  for (const struct ir_edge *edge = p->edge; p->n_edges > 0 && edge < p->edge + p->n_edges;
+       edge++) {
     if (edge->from != at)
       continue;
-    const struct channel_op half = channel_op_of(other, edge);
-    if (half.channel != op.channel || half.sends == op.sends)
+    const struct channel_op opposite = channel_op_of(other, edge);
+    if (opposite.channel != op.channel || opposite.sends == op.sends)
       continue;
-    const struct ir_value guard =
-        edge->guard == NULL ? (struct ir_value){1, true} : evaluate(other, edge->guard);
-    *out =
-        (struct partner){name, !guard.known || guard.value != 0, ir_position(edge->span).line};
+    const struct half half = {other, edge};
+    const enum readiness readiness =
+        is_false(other, p->provided)                                 ? SUSPENDED
+        : is_false(other, edge->guard)                               ? GUARD_FAILS
+        : (op.sends ? differs(c, own, half) : differs(c, half, own)) ? MISMATCH
+                                                                     : READY;
+    if (readiness > out->readiness)
+      *out = (struct partner){name, readiness, ir_position(edge->span).line};
   }
 }
 
 /* Looks for another process at the opposite operation on the channel. */
-static struct partner find_partner(struct arena *arena, const struct evaluation *e,
-                                   struct channel_op op) {
+static struct partner find_partner(struct half own) {
+  const struct evaluation *e = own.e;
   const struct ir_model *m = e->model;
   struct partner found = {0};
   struct evaluation other = *e;
   const uint32_t n = m->has_instances ? m->n_slots : m->n_processes;
-  for (uint32_t i = 0; i < n && !found.guard_holds; i++) {
+  for (uint32_t i = 0; i < n && found.readiness != READY; i++) {
     other.self = i;
     other.instance = m->has_instances ? evaluate_instance(e, i) : NULL;
     if (i == e->self ||
         (m->has_instances ? other.instance == NULL : m->process[i]->is_property))
       continue;
     const struct ir_process *p = m->has_instances ? other.instance->process : m->process[i];
-    find_in(&other, p, m->has_instances ? arena_printf(arena, "%s[%u]", p->name, i) : p->name,
-            op, &found);
+    find_in(own, &other, p, m->has_instances ? other.instance->owner->name : p->name, &found);
   }
   return found;
 }
 
-static const char *rendezvous(struct arena *arena, const struct evaluation *e,
-                              const struct ts_channel *c, struct channel_op op,
-                              const char *preempted) {
-  const struct partner p = find_partner(arena, e, op);
-  const char *half = op.sends ? "receives from" : "sends to";
-  if (p.name == NULL)
-    return arena_printf(arena, "no process %s %s now", half, c->name);
-  const char *who = arena_printf(arena, "%s (line %u)", p.name, p.line);
-  if (!p.guard_holds)
-    return arena_printf(arena, "%s %s %s, but its guard is false", who, half, c->name);
-  if (*preempted == '\0')
-    return arena_printf(arena, "%s %s %s, but the message does not match", who, half, c->name);
-  return arena_printf(arena, "the message of %s does not match, or %s", who, preempted);
+static const char *rendezvous(struct arena *arena, struct half own, const struct ts_channel *c,
+                              bool sends) {
+  static const char *const obstacle[] = {[SUSPENDED] = "its provided clause is false",
+                                         [GUARD_FAILS] = "its guard is false",
+                                         [MISMATCH] = "the message does not match"};
+  const struct partner p = find_partner(own);
+  const char *verb = sends ? "receives from" : "sends to";
+  if (p.readiness == ABSENT)
+    return arena_printf(arena, "no process %s %s now", verb, c->name);
+  return p.readiness == READY ? ""
+                              : arena_printf(arena, "%s (line %u) %s %s, but %s", p.name,
+                                             p.line, verb, c->name, obstacle[p.readiness]);
 }
 
 /* An edge of DVE has no `operation`, and its receives match no values. */
 const char *channel_wait(struct arena *arena, const struct evaluation *e,
-                         const struct ir_edge *edge, const char *preempted) {
+                         const struct ir_edge *edge) {
   const struct ir_operation *o = edge->operation;
   const struct channel_op op = channel_op_of(e, edge);
   if (op.channel == TS_NONE && o != NULL)
@@ -172,7 +229,7 @@ const char *channel_wait(struct arena *arena, const struct evaluation *e,
     return "";
   const struct ts_channel *c = &ts_notes(e->shape)->channel[op.channel];
   if (c->capacity == 0)
-    return rendezvous(arena, e, c, op, preempted);
+    return rendezvous(arena, (struct half){e, edge}, c, op.sends);
   if (op.sends)
     return count(e, c) < c->capacity || e->model->lossy ? "" : fill_text(arena, e, c);
   if (count(e, c) == 0)

@@ -16,7 +16,7 @@ static void note_read(const struct evaluation *e, uint32_t slot) {
   const struct ts_variable *v = &e->shape->variable[e->shape->slot[slot].variable];
   if (v->channel != 0)
     ts_reads_add(e->reads, ts_notes(e->shape)->channel[v->channel - 1].count, 0);
-  else if (!v->is_location && v->position.file != NULL)
+  else if (!v->is_location && (v->position.file != NULL || e->reads->wants_added))
     ts_reads_add(e->reads, slot, 0);
 }
 

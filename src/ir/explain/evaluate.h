@@ -20,7 +20,7 @@ struct evaluation {
   const struct ir_instance *instance; /* the evaluating instance; NULL if there is none */
   uint32_t self;                      /* its process number */
   struct ts_reads *reads;             /* collects the variables that are read; or NULL */
-  bool *lacks_channel;                /* set by reason_no_channel(); or NULL */
+  enum ts_lack *lack;                 /* set by reason_no_channel(); or NULL */
 };
 
 /* The result is unknown if evaluation is a model error, or needs more than the state. */

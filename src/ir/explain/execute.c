@@ -169,6 +169,63 @@ static void report_wrap(const struct machine *m, const struct ts_channel *c, uin
   observer->wrap(observer->context, &wrap);
 }
 
+/* ---- flows ---- */
+
+/* The slot of which the expression is a copy, or TS_NONE. */
+static uint32_t source_of(const struct machine *m, const struct ir_expr *x) {
+  while (x->kind == IR_COND && evaluate(&m->e, x->a).known)
+    x = evaluate(&m->e, x->a).value != 0 ? x->b : x->c;
+  return evaluate_slot(&m->e, x);
+}
+
+static bool has_flows(const struct machine *m) {
+  return m->request->observer != NULL && m->request->observer->flow != NULL;
+}
+
+/* Reports a flow from n expressions, and from the index of the target, which may be NULL. */
+static void report_flow(const struct machine *m, struct ts_flow flow, struct ir_expr *const *x,
+                        uint32_t n, const struct ir_expr *target) {
+  if (!has_flows(m))
+    return;
+  struct ts_reads reads = {.wants_added = true};
+  struct evaluation e = m->e;
+  e.reads = &reads;
+  for (uint32_t i = 0; i < n; i++)
+    if (x[i] != NULL && x[i]->kind != IR_ELSE)
+      evaluate(&e, x[i]);
+  if (target != NULL)
+    evaluate_slot(&e, target);
+  flow.reads = &reads;
+  m->request->observer->flow(m->request->observer->context, m->step, &flow);
+}
+
+static void report_use(const struct machine *m, struct ir_expr *const *x, uint32_t n,
+                       bool is_passive) {
+  report_flow(m,
+              (struct ts_flow){.target = TS_NONE, .source = TS_NONE, .is_passive = is_passive},
+              x, n, NULL);
+}
+
+static bool is_field(const struct machine *m, const struct ir_expr *target) {
+  const struct ir_operation o = ir_edge_operation(m->action->move[m->action->n_moves - 1].edge);
+  for (uint32_t i = 0; i < o.n_values; i++)
+    if (o.value[i] == target)
+      return true;
+  return false;
+}
+
+static void report_store(const struct machine *m, const struct ir_expr *target, uint32_t cell) {
+  const struct ir_effect *f = m->effect;
+  if (!has_flows(m))
+    return;
+  const bool assigns = f != NULL && f->kind == IR_ASSIGN && f->target == target;
+  const struct ts_flow flow = {.target = cell,
+                               .source = assigns ? source_of(m, f->value) : TS_NONE,
+                               .is_received = !assigns && is_field(m, target),
+                               .is_added = assigns && f->is_added};
+  report_flow(m, flow, assigns ? &f->value : NULL, assigns ? 1 : 0, target);
+}
+
 /* ---- the watcher ---- */
 
 static struct ir_type field_type(const struct ts_channel *c, uint32_t i) {
@@ -206,6 +263,7 @@ static void watch_transfer(struct interpreter *in, uint32_t position) {
       m->offer.value[i] = step_read(in, c->cells[i] + position);
     }
   }
+  report_use(m, o.value, o.is_send ? o.n_values : 0, false);
   m->effect = NULL;
   m->channel =
       in->has_guessed || c == NULL || (o.is_send && o.n_values != c->n_fields) ? NULL : c;
@@ -232,6 +290,7 @@ static void watch_store(struct interpreter *in, const struct ir_expr *target, ui
   const struct ir_effect *f = m->effect;
   const struct ir_variable *v = (target->kind == IR_FOREIGN ? target->b : target)->variable;
   const struct ir_type *type = v->type;
+  report_store(m, target, cell);
   if (v->copy_of != NULL)
     cell = v->copy_of->first_slot + m->e.shape->slot[cell].index;
   if (evaluate_slot(&m->e, target) == TS_NONE)
@@ -280,6 +339,10 @@ static bool watch_effect(struct interpreter *in, const struct ir_effect *effect)
   m->effect = effect;
   in->has_guessed = false;
   m->has_stopped |= effect->n_arguments > STEP_MAX_VALUES;
+  if (!m->has_stopped && effect->kind == IR_ASSERT)
+    report_use(m, &effect->value, 1, true);
+  if (!m->has_stopped && (effect->kind == IR_PRINT || effect->kind == IR_RUN))
+    report_use(m, effect->argument, effect->n_arguments, effect->kind == IR_PRINT);
   if (effect->kind == IR_ASSERT && is_known_as(m, effect->value, false))
     tell(m, TS_FAILS, TS_NONE);
   if (effect->kind == IR_RUN)
@@ -340,6 +403,8 @@ static void check_move(struct machine *m, const struct ir_move *move) {
     marks_report(&m->e, edge, TS_NONE, m->step, m->request->observer);
     report_select(m, edge);
   }
+  if (!m->has_stopped && edge->guard != NULL && !edge->is_arrival)
+    report_use(m, &edge->guard, 1, false);
   m->has_stopped |=
       (edge->sync != IR_NO_SYNC ? edge->channel->n_fields : ir_edge_operation(edge).n_values) >
       STEP_MAX_VALUES;

@@ -26,6 +26,7 @@ struct waiting {
   struct evaluation e;
   const struct ir_process *process;
   struct ts_waiter *out;
+  struct ts_reads *reads; /* as in struct ts_waiters; NULL at a valid end */
   struct {
     struct ts_blocked *at;
     uint32_t n, capacity;
@@ -89,7 +90,9 @@ static const char *false_condition(const struct waiting *w, const struct ir_edge
     return arena_printf(arena, "%s cannot be evaluated: %s", reason_text(arena, e, edge->guard),
                         failure);
   value = evaluate(e, edge->guard);
-  return value.known && value.value != 0 ? "" : sentence_false(arena, e, edge->guard);
+  struct evaluation noting = *e;
+  noting.reads = w->reads;
+  return value.known && value.value != 0 ? "" : sentence_false(arena, &noting, edge->guard);
 }
 
 /* Equal statements on one line that are blocked for the same reason are listed once. */
@@ -109,8 +112,7 @@ static void add_edge(struct waiting *w, const struct ir_edge *edge) {
   const char *why = false_condition(w, edge);
   const bool is_guard = *why != '\0';
   if (!is_guard)
-    why =
-        edge->flags & IR_ENDS ? younger(w) : channel_wait(w->arena, &w->e, edge, preempted(w));
+    why = edge->flags & IR_ENDS ? younger(w) : channel_wait(w->arena, &w->e, edge);
   if (*why == '\0')
     why = preempted(w);
   const struct ts_blocked blocked = {.statement = ir_edge_text(w->arena, w->e.model, edge),
@@ -120,6 +122,8 @@ static void add_edge(struct waiting *w, const struct ir_edge *edge) {
                                          !is_guard && channel_has_mismatch(&w->e, edge),
                                      .position = ir_position(edge->span),
                                      .call = edge->call};
+  if (blocked.is_mismatch && w->reads != NULL)
+    ts_reads_add(w->reads, channel_first_cell(&w->e, edge), 0);
   if (is_listed(w, &blocked))
     return;
   if (w->blocked.n == EXPLAIN_MAX)
@@ -156,10 +160,22 @@ static bool is_loop_head(struct arena *arena, const struct ir_process *p, uint32
   return follows[at] && precedes[at];
 }
 
+/* True if every statement that leads to the location keeps control. */
+static bool is_in_atomic(const struct ir_process *p, uint32_t at) {
+  for (uint32_t i = 0; i < p->n_edges; i++) {
+    const struct ir_edge *e = ir_original_edge(p, i);
+    if (e->to == at && !e->is_arrival && !(e->flags & IR_ENDS) &&
+        !(e->flags & IR_KEEPS_CONTROL && e->sequence != 0))
+      return false;
+  }
+  return at != p->initial;
+}
+
 /* Describes one process: its location, and why each statement there is blocked. */
 static void add_process(struct arena *arena, const struct evaluation *e,
                         const struct ir_process *p, const char *name, struct ts_waiter *out) {
   struct waiting w = {.arena = arena, .e = *e, .process = p, .out = out};
+  w.e.reads = NULL;
   const uint32_t at = evaluate_location(e, p, e->instance);
   const struct ir_location *location = &p->location[at];
   *out = (struct ts_waiter){.process = name,
@@ -168,7 +184,9 @@ static void add_process(struct arena *arena, const struct evaluation *e,
                             .position = ir_position(location->span),
                             .is_at_end = (location->flags & IR_VALID_END) != 0};
   out->is_at_loop = e->model->has_instances && is_loop_head(arena, p, at);
+  out->is_in_atomic = e->model->has_instances && is_in_atomic(p, at);
   out->only_receives = true;
+  w.reads = out->is_at_end ? NULL : e->reads;
   for (uint32_t i = 0; i < p->n_edges; i++)
     if (p->edge[i].from == at && !p->edge[i].is_arrival) {
       add_edge(&w, ir_original_edge(p, i));
@@ -197,6 +215,8 @@ static void waiters(const struct ts_explain *x, const uint8_t *state, struct are
     const struct ir_expr at = {.kind = IR_VARIABLE, .variable = m->trace->location};
     out->unfinished = ir_position(m->trace->unfinished[evaluate(&e, &at).value]);
   }
+  out->leftover = m->end_needs_empty ? channel_leftover(arena, &e) : NULL;
+  out->reads = e.reads = ARENA_NEW(arena, struct ts_reads);
   for (uint32_t i = 0; i < max; i++) {
     e.instance = m->has_instances ? evaluate_instance(&e, i) : NULL;
     e.self = i;
@@ -220,7 +240,7 @@ static struct evaluation evaluation_of(const struct ts_explain *x, const uint8_t
 static void reads(const struct ts_explain *x, bool is_property, uint32_t i,
                   const uint8_t *state, struct arena *arena, struct ts_reads *out) {
   struct evaluation e = evaluation_of(x, state);
-  e.lacks_channel = &out->lacks_channel;
+  e.lack = &out->lack;
   if (is_property && i < e.model->n_properties)
     reason_failure(arena, &e, e.model->property[i].condition);
   e.reads = out;

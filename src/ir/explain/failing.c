@@ -34,17 +34,11 @@ static const char *values_or_null(struct replay *r, const struct ir_expr *x) {
   return *values == '\0' ? NULL : values;
 }
 
-static bool is_form(const struct ir_expr *x, const void *unused) {
-  (void)unused;
-  return x->is_form;
-}
-
 /* Explains why an effect fails, or returns NULL if it is not known to. */
 static const char *effect_failure(struct replay *r, const struct ir_effect *effect) {
   if (effect->kind == IR_ASSERT && is_at_fault(r, effect->span)) {
     struct evaluation e = r->e;
-    if (ir_any_subexpr(effect->value, is_form, NULL))
-      e.reads = NULL; /* the list of values notes only those of the copies that decide */
+    e.reads = NULL; /* the list of values notes only those of the parts that decide */
     const struct ir_value value = evaluate(&e, effect->value);
     if (value.known && value.value == 0)
       return values_or_null(r, effect->value);
@@ -91,7 +85,7 @@ static bool check(void *context, const struct evaluation *e, const struct ir_mov
   struct replay *r = context;
   r->e = *e;
   r->e.reads = &r->reads;
-  r->e.lacks_channel = &r->reads.lacks_channel;
+  r->e.lack = &r->reads.lack;
   r->reads.n = 0;
   r->process = move != NULL ? move->process : r->process;
   r->why = effect != NULL ? effect_failure(r, effect) : move_failure(r, move);

@@ -8,11 +8,27 @@
 
 #define REASON_WIDTH 160u /* bytes of the text of one condition */
 #define REASON_MAX   8u   /* values that are listed */
-#define REASON_FORMS 8u   /* quantifiers and calls of `let` that are listed */
+#define REASON_FORMS 8u   /* parts, quantifiers and calls of `let` that are listed */
 
 const char *reason_text(struct arena *arena, const struct evaluation *e,
                         const struct ir_expr *x) {
   return ir_expr_shown(arena, e->model, x, REASON_WIDTH);
+}
+
+/* The span of a connective that unrolling has added is that of one operand. */
+const char *reason_part(struct arena *arena, const struct evaluation *e,
+                        const struct deciding_part *part) {
+  struct ir_expr rebuilt = *part->x;
+  rebuilt.is_argument = true;
+  const bool is_compound = deciding_is_connective(part->x) && !part->x->is_form;
+  const char *text = reason_text(arena, e, is_compound ? &rebuilt : part->x);
+  return arena_printf(arena, "%s is %s%s", source_bare(arena, text),
+                      part->result ? "true" : "false", deciding_place(arena, part, text));
+}
+
+bool reason_is_call(const struct evaluation *e, const struct ir_expr *x) {
+  const struct ir_form *form = x->is_form ? ir_form_of(&e->model->forms, x) : NULL;
+  return form != NULL && form->kind == IR_LET;
 }
 
 /* ---- values ---- */
@@ -45,10 +61,13 @@ struct value_list {
   const char *text;
   const char *separator; /* before the next entry, unless the text is empty; NULL: a comma */
   uint32_t n, n_forms;
+  bool has_more; /* a value was left out, so the text is complete */
   const char *name[REASON_MAX];
 };
 
 static void add_entry(struct value_list *v, const char *entry) {
+  if (v->has_more)
+    return;
   const char *separator = *v->text == '\0' ? "" : v->separator != NULL ? v->separator : ", ";
   v->text = arena_printf(v->arena, "%s%s%s", v->text, separator, entry);
   v->separator = NULL;
@@ -122,8 +141,7 @@ static const char *dated(const struct value_list *v, const char *name) {
 static void add_value(struct value_list *v, const struct ir_expr *x) {
   const struct ir_value value = evaluate(v->e, x);
   const bool is_resolved = v->verb != NULL;
-  if (!value.known || v->n == REASON_MAX ||
-      (is_resolved && v->is_in_index && x->kind == IR_SELF))
+  if (!value.known || v->has_more || (is_resolved && v->is_in_index && x->kind == IR_SELF))
     return;
   const char *name = (is_resolved ? reason_name : written_name)(v->arena, v->e, x);
   const char *shown = reason_value(v->arena, v->e, x, value.value);
@@ -133,6 +151,11 @@ static void add_value(struct value_list *v, const struct ir_expr *x) {
   for (uint32_t i = 0; i < v->n; i++)
     if (strcmp(v->name[i], name) == 0)
       return;
+  if (v->n == REASON_MAX) {
+    add_entry(v, "…");
+    v->has_more = true;
+    return;
+  }
   v->name[v->n] = name;
   add_entry(v, arena_printf(v->arena, "%s %s %s", name, is_resolved ? v->verb : "=", shown));
   v->n++;
@@ -181,14 +204,75 @@ static void add_old(struct value_list *v, const struct ir_expr *x) {
   v->e = now;
 }
 
+/* Says so if the result of an arithmetic operator does not fit an int. */
+static void add_wrap(struct value_list *v, const struct ir_expr *x) {
+  if (x->kind != IR_ADD && x->kind != IR_SUB && x->kind != IR_MUL)
+    return;
+  const struct ir_value a = peek(v, x->a), b = peek(v, x->b);
+  const int64_t exact = x->kind == IR_ADD   ? (int64_t)a.value + b.value
+                        : x->kind == IR_SUB ? (int64_t)a.value - b.value
+                                            : (int64_t)a.value * b.value;
+  if (!a.known || !b.known || exact == (int32_t)exact || v->n_forms++ >= REASON_FORMS)
+    return;
+  struct ir_expr rebuilt = *x;
+  rebuilt.is_argument = true;
+  rebuilt.is_form = false;
+  v->separator = "; ";
+  add_entry(v, arena_printf(v->arena, "%s wraps around: %lld becomes %d",
+                            reason_text(v->arena, v->e, &rebuilt), (long long)exact,
+                            (int)(int32_t)exact));
+  v->separator = "; ";
+}
+
+/* Adds the operands of a part, all of which decide. */
+static void add_leaves(struct value_list *v, const struct ir_expr *x,
+                       const struct ir_expr *root) {
+  if (!deciding_is_connective(x) || (x->is_form && x != root)) {
+    add_values(v, x);
+    return;
+  }
+  add_leaves(v, x->a, root);
+  if (x->b != NULL)
+    add_leaves(v, x->b, root);
+}
+
+/* A variable is named by its value, and the call of a `let` by its result. */
+static void add_parts(struct value_list *v, const struct ir_expr *x, bool result) {
+  const struct deciding parts = deciding_parts(v->arena, v->e, x, result, false);
+  for (const struct deciding_part *p = parts.at; p < parts.at + parts.n; p++) {
+    const bool is_plain = p->x->is_form ? reason_is_call(v->e, p->x) : is_named(p->x);
+    const bool has_name = !parts.is_whole && !is_plain && p->x->kind != IR_CONST &&
+                          !v->is_old && v->n_forms++ < REASON_FORMS;
+    if (has_name) {
+      v->separator = v->separator != NULL ? v->separator : "; ";
+      add_entry(v, reason_part(v->arena, v->e, p));
+      v->separator = ": ";
+    }
+    add_leaves(v, p->x, x);
+    if (has_name)
+      v->separator = "; ";
+  }
+}
+
 /* Of what `unchanged` compares, only the values that differ are listed. */
 static void add_plain(struct value_list *v, const struct ir_expr *x) {
+  const bool is_choice = x->kind == IR_COND && !x->is_load && x->term == IR_NO_TERM;
+  const struct ir_value test = is_choice                   ? peek(v, x->a)
+                               : deciding_is_connective(x) ? peek(v, x)
+                                                           : ir_unknown;
   if (is_named(x))
     add_value(v, x);
-  if (x->kind == IR_OLD)
+  if (x->kind == IR_OLD) {
     add_old(v, x);
-  else if (!x->is_unchanged || peek(v, x).value == 0)
+  } else if (test.known && is_choice) {
+    add_values(v, x->a);
+    add_values(v, test.value != 0 ? x->b : x->c);
+  } else if (test.known) {
+    add_parts(v, x, test.value != 0);
+  } else if (!x->is_unchanged || peek(v, x).value == 0) {
     add_operands(v, x);
+    add_wrap(v, x);
+  }
 }
 
 static void add_form(struct value_list *, const struct ir_form *);
@@ -320,8 +404,9 @@ const char *reason_number(struct arena *arena, const struct evaluation *e,
 const char *reason_no_channel(struct arena *arena, const struct evaluation *e,
                               const struct ir_expr *x) {
   const struct ir_value value = evaluate(e, x);
-  if (e->lacks_channel != NULL)
-    *e->lacks_channel = value.known && value.value == 0;
+  if (e->lack != NULL && value.known && value.value == 0)
+    *e->lack =
+        strcmp(reason_text(arena, e, x), "STDIN") == 0 ? TS_NO_KEYBOARD : TS_UNINITIALISED;
   return reason_number(arena, e, x);
 }
 

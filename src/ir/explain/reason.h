@@ -3,10 +3,12 @@
 #ifndef CAIRN_IR_EXPLAIN_REASON_H
 #define CAIRN_IR_EXPLAIN_REASON_H
 
-#include "ir/explain/evaluate.h"
+#include "ir/explain/deciding.h"
 
 /* Lists each variable of the expression once, with `verb` before its value: "x is 1, applied[2]
- * is 0". Array elements and channels have their own names. Returns "" if there are none. */
+ * is 0". Array elements and channels have their own names. If only some parts of a condition
+ * decide its result, the list names them, and has their values only. Returns "" if there are
+ * none. */
 const char *reason_values(struct arena *, const struct evaluation *, const struct ir_expr *,
                           const char *verb);
 /* The name that such a list gives to a variable or a similar term. */
@@ -19,6 +21,12 @@ const char *reason_value(struct arena *, const struct evaluation *, const struct
 
 /* The text of an expression as the user wrote it, on one line. */
 const char *reason_text(struct arena *, const struct evaluation *, const struct ir_expr *);
+
+/* "x < y is false (in SAFE)". */
+const char *reason_part(struct arena *, const struct evaluation *,
+                        const struct deciding_part *);
+/* True for the call of a `let`, whose list of values begins with its result. */
+bool reason_is_call(const struct evaluation *, const struct ir_expr *);
 
 /* Describes the value: "x + 10 is 260 (x = 250)". NULL if it is unknown. */
 const char *reason_number(struct arena *, const struct evaluation *, const struct ir_expr *);

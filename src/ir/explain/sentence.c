@@ -1,14 +1,16 @@
 /* sentence.c - says in a sentence why a condition is false. See sentence.h.
  *
- * It descends through !, && and || to the operands that decide the result, and gives each of
- * them a clause.
+ * Each part that decides the result gets a clause.
  */
 #include "ir/explain/sentence.h"
 
 #include "ir/explain/channel_wait.h"
+#include "ir/explain/deciding.h"
 #include "ir/explain/reason.h"
 
 #include <string.h>
+
+enum { MAX_CLAUSES = 8 };
 
 struct speaker {
   struct arena *arena;
@@ -38,7 +40,8 @@ static const char *variable_clause(const struct speaker *s, const struct ir_expr
                                                   : "false");
 }
 
-static const char *clause(const struct speaker *s, const struct ir_expr *x, bool result) {
+/* NULL unless the part needs no list of values. */
+static const char *short_clause(const struct speaker *s, const struct ir_expr *x, bool result) {
   if (x->kind == IR_ELSE)
     return "else is disabled by another option";
   if ((x->kind == IR_TIMEOUT || x->kind == IR_STUCK) && !result)
@@ -47,51 +50,36 @@ static const char *clause(const struct speaker *s, const struct ir_expr *x, bool
     return arena_printf(s->arena, "%s is never %s", reason_text(s->arena, s->e, x),
                         result ? "false" : "true");
   const char *text = channel_clause(s, x, result);
-  if (text == NULL)
-    text = variable_clause(s, x);
+  return text != NULL ? text : variable_clause(s, x);
+}
+
+/* The values of a `let` begin with its result. */
+static const char *clause(const struct speaker *s, const struct deciding_part *part) {
+  const struct ir_expr *x = part->x;
+  const char *text = x->is_form ? NULL : short_clause(s, x, part->result);
   if (text != NULL)
     return text;
   const char *values = reason_values(s->arena, s->e, x, "is");
-  return arena_printf(s->arena, "%s is %s%s%s", reason_text(s->arena, s->e, x),
-                      result ? "true" : "false", *values == '\0' ? "" : ": ", values);
-}
-
-/* The values begin with the result of a `let`, or with the copy that decides a quantifier. */
-static const char *form_clause(const struct speaker *s, const struct ir_expr *x, bool result) {
-  const struct ir_form *form = ir_form_of(&s->e->model->forms, x);
-  const char *values = reason_values(s->arena, s->e, x, "is");
-  if (form != NULL && form->kind == IR_LET && x->kind != IR_CONST)
+  if (reason_is_call(s->e, x) && x->kind != IR_CONST)
     return values;
-  return arena_printf(s->arena, "%s is %s%s%s", reason_text(s->arena, s->e, x),
-                      result ? "true" : "false", *values == '\0' ? "" : ": ", values);
-}
-
-static bool is_known_as(const struct speaker *s, const struct ir_expr *x, bool result) {
-  const struct ir_value value = evaluate(s->e, x);
-  return value.known && (value.value != 0) == result;
-}
-
-/* Explains why `x` has this result. */
-static const char *explain(const struct speaker *s, const struct ir_expr *x, bool result) {
-  if (x->is_form)
-    return form_clause(s, x, result);
-  if (x->term != IR_NO_TERM || (x->kind != IR_NOT && x->kind != IR_AND && x->kind != IR_OR))
-    return clause(s, x, result);
-  if (x->kind == IR_NOT)
-    return explain(s, x->a, !result);
-  /* An operand of unknown value has the result if both must, or if the other one has not. */
-  const bool both_must = (x->kind == IR_AND) == result;
-  const bool a = both_must || is_known_as(s, x->a, result) || is_known_as(s, x->b, !result);
-  const bool b = both_must || is_known_as(s, x->b, result) || is_known_as(s, x->a, !result);
-  if (!a && !b)
-    return clause(s, x, result);
-  if (!a || !b)
-    return explain(s, a ? x->a : x->b, result);
-  const char *first = explain(s, x->a, result), *second = explain(s, x->b, result);
-  return strcmp(first, second) == 0 ? first : arena_printf(s->arena, "%s; %s", first, second);
+  return arena_printf(s->arena, "%s%s%s", reason_part(s->arena, s->e, part),
+                      *values == '\0' ? "" : ": ", values);
 }
 
 const char *sentence_false(struct arena *arena, const struct evaluation *e,
                            const struct ir_expr *x) {
-  return explain(&(struct speaker){arena, e}, x, false);
+  const struct speaker s = {arena, e};
+  if (x->is_form)
+    return clause(&s, &(struct deciding_part){.x = x});
+  const struct deciding parts = deciding_parts(arena, e, x, false, true);
+  const char *text = NULL, *last = "";
+  for (uint32_t i = 0; i < parts.n && i < MAX_CLAUSES; i++) {
+    const char *next = clause(&s, &parts.at[i]);
+    if (strcmp(next, last) != 0)
+      text = text == NULL ? next : arena_printf(arena, "%s; %s", text, next);
+    last = next;
+  }
+  return parts.n <= MAX_CLAUSES
+             ? text
+             : arena_printf(arena, "%s; and %u more", text, parts.n - MAX_CLAUSES);
 }

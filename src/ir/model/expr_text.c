@@ -7,13 +7,15 @@
 #include <stdio.h>
 #include <string.h>
 
-#define TEXT_MAX 2000
+#define TEXT_MAX  2000
+#define TEXT_LONG 64 /* ir_expr_shown() does not expand macros to more bytes */
 
 struct writer {
   struct arena *arena;
   char *at;
   uint32_t n, capacity;
   bool is_inlined; /* replaces source text: unqualified locals, symbolic constants */
+  bool keeps_macros;
   const struct ir_model
       *model; /* for ir_expr_shown(); other texts may identify errors in trail files */
 };
@@ -289,6 +291,10 @@ static void put_special(struct writer *w, const struct ir_expr *e) {
 static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
   if (w->n >= TEXT_MAX)
     return;
+  if (w->keeps_macros && e->macro != NULL) {
+    put(w, e->macro);
+    return;
+  }
   if (e->is_form) {
     const struct ir_form *form = w->model == NULL ? NULL : ir_form_of(&w->model->forms, e);
     put(w, form != NULL ? form->text : source_squeeze(w->arena, e->span, TEXT_MAX / 4));
@@ -329,8 +335,11 @@ const char *ir_expr_text(struct arena *arena, const struct ir_expr *e) {
 
 const char *ir_expr_shown(struct arena *arena, const struct ir_model *m,
                           const struct ir_expr *e, uint32_t width) {
-  if (is_misquoted(e))
-    return text_of((struct writer){.arena = arena, .is_inlined = true, .model = m}, e);
-  return e->span.source != NULL && e->kind != IR_AT ? source_squeeze(arena, e->span, width)
-                                                    : ir_expr_text(arena, e);
+  if (!is_misquoted(e))
+    return e->span.source != NULL && e->kind != IR_AT ? source_squeeze(arena, e->span, width)
+                                                      : ir_expr_text(arena, e);
+  struct writer w = {.arena = arena, .is_inlined = true, .model = m};
+  const char *text = text_of(w, e);
+  w.keeps_macros = true;
+  return strlen(text) > TEXT_LONG ? text_of(w, e) : text;
 }

@@ -24,7 +24,8 @@ void sites_add(struct ir_faults *f, const struct fault_site *s, const char *form
   const char *message = arena_vprintf(f->model->arena, format, list);
   va_end(list);
   *ARENA_PUSH(f->model->arena, &f->list) = (struct ts_fault){
-      .message = message,
+      .message = s->shown != NULL ? s->shown : message,
+      .key = message,
       .position = ir_position(s->span),
       .spin_text = s->spin_text,
       .is_assertion = s->kind == SITE_ASSERTION || s->kind == SITE_TRACE,
@@ -267,8 +268,9 @@ void sites_effects(struct ir_faults *f, const struct ir_effect *e, uint32_t n) {
       sites_store(f, e->target, e->span, ir_range(e->value));
       break;
     case IR_ASSERT:
-      sites_add(f, SITE(e, e->span, SITE_ASSERTION, .spin_text = e->spin_text), "%.200s",
-                e->text != NULL ? e->text : ir_expr_text(f->model->arena, e->value));
+      sites_add(f,
+                SITE(e, e->span, SITE_ASSERTION, .spin_text = e->spin_text, .shown = e->shown),
+                "%.200s", e->text != NULL ? e->text : ir_expr_text(f->model->arena, e->value));
       sites_expr(f, e->value);
       break;
     case IR_PRINT:

@@ -27,6 +27,7 @@ struct fault_site {
   enum ir_numbered which;
   bool is_safe; /* it gets IR_NO_CHECK */
   const struct ts_spin_text *spin_text;
+  const char *shown; /* the message, if the formatted text is only the key; or NULL */
 };
 #define SITE(...) (&(const struct fault_site){.construct = __VA_ARGS__})
 

@@ -189,7 +189,8 @@ static void add_variables(struct buffers *b, struct ir_variable *phases) {
     if (w->cells.at[c].index == 0)
       add_queues(b, w->cells.at[c].variable);
   if (b->is_ordered)
-    b->order = weak_new_counter(w, owner, "_order", w->cells.n, b->largest.total);
+    b->order = owner->order =
+        weak_new_counter(w, owner, "_order", w->cells.n, b->largest.total);
   if (w->has_claims)
     b->had_stores = weak_new_counter(w, owner, "_had_stores", 1, 0);
   if (phases == NULL)
@@ -251,7 +252,8 @@ static void commit_cell(struct buffers *b, struct weak_builder *e, uint32_t c,
                                   .condition = weak_and(
                                       w, condition, weak_with(w, IR_GT, count_of(b, c), age)),
                                   .reference = memory_of(b, c),
-                                  .value = value_of(b, c, age)});
+                                  .value = value_of(b, c, age),
+                                  .entry = b->is_ordered ? c + 1 : 0});
   weak_assign(
       e, memory_of(b, c),
       weak_if(w, weak_and(w, condition, count_of(b, c)), value_of(b, c, 0), memory_of(b, c)));

@@ -49,6 +49,7 @@ struct finder {
     uint32_t n, capacity;
   } premises;                  /* each first_atom is an index in `atoms` */
   struct premises_atoms atoms; /* the atoms of all premises */
+  bool is_full;                /* one was left out for the limit */
   uint32_t n_triggers;         /* those that are not `true` */
 };
 
@@ -196,9 +197,12 @@ static bool take_premises(struct finder *d, const struct ltl_node *f, bool is_ne
   struct core_set *set = core_open(d->arena);
   if (!add_pairs(set, rewrite_simplify(set, core_of(set, premise.formula, is_negated)),
                  &pairs) ||
-      (pairs.n == 1 && pairs.at[0].response->op == CORE_FALSE) ||
-      d->premises.n + pairs.n > CLAIM_PREMISES)
+      (pairs.n == 1 && pairs.at[0].response->op == CORE_FALSE))
     return false;
+  if (d->premises.n + pairs.n > CLAIM_PREMISES) {
+    d->is_full = true;
+    return false;
+  }
   premise.first_atom = d->atoms.n;
   premise.n_atoms = atoms.n;
   for (uint32_t i = 0; i < pairs.n; i++) {
@@ -335,6 +339,8 @@ bool premises_make_claim(struct arena *arena, const struct ltl_node *formula,
     append_atoms(arena, copies, d.atoms);
     return true;
   }
+  if (d.is_full)
+    *why = arena_printf(arena, "it has more than %u fairness premises", CLAIM_PREMISES);
   *copies = (struct premises_atoms){0};
   return false;
 }

@@ -606,7 +606,8 @@ const char *outcome_remark(const struct outcome *run) {
   if (why == NULL ? run->result->error.kind == SEARCH_INVALID_END
                   : why->is_deadlock || why->cycle.is_deadlock)
     return deadlock_remark;
-  return why != NULL && why->lacks_channel ? " (the channel is not initialised)" : "";
+  return why != NULL && why->lack == TS_UNINITIALISED ? " (the channel is not initialised)"
+                                                      : "";
 }
 
 /* Only the counterexample that is shown has been analysed. */

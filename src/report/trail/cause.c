@@ -20,7 +20,8 @@ static void append(char text[CAUSE_TEXT], const char *separator, const char *mor
     memcpy(text + CAUSE_TEXT - sizeof CAUSE_CUT, CAUSE_CUT, sizeof CAUSE_CUT);
 }
 
-static void append_message(char text[CAUSE_TEXT], const char *message) {
+static void append_message(char text[CAUSE_TEXT], const struct ts_fault *fault) {
+  const char *message = fault->key != NULL ? fault->key : fault->message;
   size_t n = strnlen(message, CAUSE_MESSAGE);
   while (n > 0 && (message[n] & 0xC0) == 0x80)
     n--;
@@ -44,7 +45,7 @@ bool cause_text(const struct ts_shape *shape, const struct search_error *error,
     return false;
   if (error->in_last_event || error->kind == SEARCH_MODEL_ERROR) {
     if (error->index < shape->n_faults)
-      append_message(text, shape->fault[error->index].message);
+      append_message(text, &shape->fault[error->index]);
   } else if (error->kind == SEARCH_ASSERTION) {
     if (error->index < shape->n_properties)
       append(text, "", shape->property[error->index].text);

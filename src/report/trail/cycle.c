@@ -240,6 +240,9 @@ static void print_untaken(const struct cycle *cycle, const struct steps *steps) 
             style_on(steps->color, STYLE_NAME), o->process, style_off(steps->color),
             o->starved != NULL ? "step" : "option", steps_file(steps, o->position.file),
             o->position.line);
+    for (const struct ts_call *c = o->call; c != NULL; c = c->outer)
+      fprintf(steps->out, " in the call %s at %s:%u:%u", c->text,
+              steps_file(steps, c->position.file), c->position.line, c->position.column);
     if (cycle->stops)
       fputs(", although it could", steps->out);
     else if (!o->is_value)
@@ -348,6 +351,7 @@ static void write_untaken(const struct untaken *untaken, struct json *json) {
     steps_write_position(json, &o->position);
     json_put_string(json, "statement", o->statement);
     json_put_unsigned(json, "enabled", o->enabled);
+    steps_write_calls(json, o->call);
     json_close_object(json);
   }
   json_close_array(json);

@@ -128,10 +128,20 @@ static bool repeats_mark(const struct details *d, const struct ts_mark *mark) {
   return last->kind == mark->kind && last->step == mark->step && last->slot == mark->slot;
 }
 
+/* A fence commits variable by variable, but the stores are listed in their order. */
+static void add_mark(struct details *d, const struct ts_mark *mark) {
+  struct ts_mark *at = &d->mark[d->n_marks++];
+  for (; mark->kind == TS_MARK_COMMIT && at > d->mark && at[-1].step == mark->step &&
+         at[-1].n_older > mark->n_older;
+       at--)
+    *at = at[-1];
+  *at = *mark;
+}
+
 static void note_mark(void *context, const struct ts_mark *mark) {
   struct details *d = context;
   if (d->n_marks < DETAILS_MARKS && d->failed == TS_NONE && !repeats_mark(d, mark))
-    d->mark[d->n_marks++] = *mark;
+    add_mark(d, mark);
   if (mark->kind != TS_MARK_COMMIT)
     raise_rank(d, mark->step, DETAILS_FINAL_GLOBAL);
 }
@@ -144,8 +154,12 @@ static void note_select(void *context, uint32_t step, uint32_t slot, int32_t val
 
 static void observe(struct details *d, const uint8_t *before,
                     const struct ts_event_prefix *steps) {
-  const struct ts_observer observer = {note_wrap, note_transfer, note_deed,
-                                       note_mark, note_select,   d};
+  const struct ts_observer observer = {.wrap = note_wrap,
+                                       .transfer = note_transfer,
+                                       .deed = note_deed,
+                                       .mark = note_mark,
+                                       .select = note_select,
+                                       .context = d};
   d->before = before;
   d->has_messages = d->is_obscure = false;
   d->n_wraps = d->n_marks = 0;

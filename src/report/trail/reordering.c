@@ -6,6 +6,7 @@
 #include "report/trail/reordering.h"
 
 #include "report/trail/details.h"
+#include "report/trail/stale_loads.h"
 
 #include <string.h>
 
@@ -22,8 +23,19 @@ struct delayed_store {
   struct statement_run at;
   uint32_t slot;
   uint32_t committed; /* when it was committed; TS_NONE: never, as under release/acquire */
-  struct statement_run overtaker;   /* the next statement of its process, if that came first */
+  uint32_t continued; /* when its process went on while it was delayed, or 0 */
+  /* The first statement of its process that overtook it: one that uses shared data, or a store
+   * that arrived earlier. The time is that of the use or the arrival. */
+  struct statement_run overtaker;
+  uint32_t overtaker_began; /* the time of such a store; else 0 */
+  uint32_t overwritten;     /* when another process last changed the variable meanwhile, or 0 */
   struct statement_run last_missed; /* the last load that got an older value */
+};
+
+/* A load that got an old value. */
+struct miss {
+  struct statement_run at;
+  uint32_t store; /* an index, or TS_NONE */
 };
 
 /* A process has passed the place of a fence, or the line of a guess. */
@@ -41,6 +53,12 @@ struct follower {
   struct details *details;
   uint8_t *before;
   uint32_t length;
+  uint32_t time, n_finished; /* the current event, and the inner steps that are noted whole */
+  const struct ts_reads *failing;
+  bool is_of_state; /* a property of states or runs fails, which can see the memory itself */
+  bool is_cut;      /* the end of the run was not examined */
+  struct stale_loads loads;
+  struct miss miss[STALE_LOADS];
   struct {
     struct delayed_store *at;
     uint32_t n, capacity;
@@ -67,8 +85,8 @@ static void note_statement(struct follower *f, struct statement_run run) {
   for (uint32_t i = window_start(f->stores.n); i < f->stores.n; i++) {
     struct delayed_store *s = &f->stores.at[i];
     if (pid_of(s->at) == pid_of(run) && s->at.time < run.time && s->committed == TS_NONE &&
-        s->overtaker.mover == NULL)
-      s->overtaker = run;
+        s->continued == 0)
+      s->continued = run.time;
   }
   for (uint32_t i = window_start(f->passages.n); i < f->passages.n; i++) {
     struct passage *p = &f->passages.at[i];
@@ -78,8 +96,8 @@ static void note_statement(struct follower *f, struct statement_run run) {
 }
 
 /* A commit takes the oldest store of its process. A load misses the newest of the writer. */
-static void note_mark(struct follower *f, const struct ts_mark *mark,
-                      struct statement_run run) {
+static void note_stores(struct follower *f, const struct ts_mark *mark,
+                        struct statement_run run) {
   struct delayed_store *oldest = NULL, *newest = NULL;
   const uint32_t pid = mark->kind == TS_MARK_COMMIT ? pid_of(run) : mark->writer;
   for (uint32_t i = window_start(f->stores.n); i < f->stores.n; i++) {
@@ -90,6 +108,9 @@ static void note_mark(struct follower *f, const struct ts_mark *mark,
       newest = s;
     }
   }
+  if (mark->kind == TS_MARK_OLD_VALUE)
+    f->miss[stale_loads_add(&f->loads, mark->slot)] =
+        (struct miss){run, newest == NULL ? TS_NONE : (uint32_t)(newest - f->stores.at)};
   if (mark->kind == TS_MARK_DELAY)
     *ARENA_PUSH(f->arena, &f->stores) =
         (struct delayed_store){.at = run, .slot = mark->slot, .committed = TS_NONE};
@@ -125,33 +146,106 @@ static void note_interruption(struct follower *f, struct statement_run run) {
   }
 }
 
-/* A statement that commits a store does not overtake it, so the marks come first. */
-static void note_event(struct follower *f, uint32_t time) {
-  const struct details *d = f->details;
-  uint32_t mark = 0;
-  for (uint32_t i = 0; i < d->n_steps; i++) {
-    const struct ts_action *action = &f->ts->shape->action[d->action[i]];
-    if (action->n_movers == 0 || action->mover->owner == NULL)
+/* Its mover is NULL if the inner step is that of no process. */
+static struct statement_run run_of(const struct follower *f, uint32_t inner) {
+  const struct ts_action *action = &f->ts->shape->action[f->details->action[inner]];
+  return (struct statement_run){
+      action->n_movers > 0 && action->mover->owner != NULL ? action->mover : NULL, f->time};
+}
+
+/* Notes the inner steps before `end`. A statement that commits a store does not go on beyond
+ * it, so each is noted after its marks. */
+static void finish_steps(struct follower *f, uint32_t end) {
+  for (; f->n_finished < end; f->n_finished++) {
+    const struct statement_run run = run_of(f, f->n_finished);
+    if (run.mover == NULL)
       continue;
-    const struct statement_run run = {action->mover, time};
-    for (; mark < d->n_marks && d->mark[mark].step <= i; mark++)
-      note_mark(f, &d->mark[mark], run);
     note_interruption(f, run);
     if (!run.mover->is_arrival && run.mover->role != TS_IMPLICIT && *run.mover->text != '\0') {
       note_statement(f, run);
       note_guesses(f, run);
     }
     if (run.mover->fence_place != 0)
-      *ARENA_PUSH(f->arena, &f->passages) =
-          (struct passage){run.mover->fence_place - 1, pid_of(run), time, TS_NONE, f->stores.n};
+      *ARENA_PUSH(f->arena, &f->passages) = (struct passage){
+          run.mover->fence_place - 1, pid_of(run), f->time, TS_NONE, f->stores.n};
   }
+}
+
+static void note_mark(void *context, const struct ts_mark *mark) {
+  struct follower *f = context;
+  finish_steps(f, mark->step);
+  if (run_of(f, mark->step).mover != NULL && mark->step <= f->details->failed)
+    note_stores(f, mark, run_of(f, mark->step));
+}
+
+static bool is_shared(const struct follower *f, uint32_t slot) {
+  const struct ts_shape *model = ts_notes(f->ts->shape)->explain->shape;
+  const struct ts_variable *v = &model->variable[model->slot[slot].variable];
+  return v->scope.owner == NULL && v->position.file != NULL;
+}
+
+static void note_flow(void *context, uint32_t inner, const struct ts_flow *flow) {
+  struct follower *f = context;
+  const struct statement_run run = run_of(f, inner);
+  if (run.mover == NULL || inner > f->details->failed)
+    return;
+  stale_loads_flow(&f->loads, flow);
+  bool shares = f->details->transfer[inner].kind != TS_NO_TRANSFER ||
+                (flow->target != TS_NONE && is_shared(f, flow->target));
+  for (uint32_t i = 0; i < flow->reads->n; i++)
+    shares |= is_shared(f, flow->reads->slot[i]);
+  for (uint32_t i = window_start(f->stores.n); shares && !flow->is_added && i < f->stores.n;
+       i++) {
+    struct delayed_store *s = &f->stores.at[i];
+    if (pid_of(s->at) == pid_of(run) && s->committed == TS_NONE && s->overtaker.mover == NULL)
+      s->overtaker = run;
+  }
+}
+
+static void note_deed(void *context, uint32_t inner, enum ts_deed deed, uint32_t slot) {
+  struct follower *f = context;
+  const struct statement_run run = run_of(f, inner);
+  for (uint32_t i = window_start(f->stores.n); deed == TS_CHANGES && i < f->stores.n; i++) {
+    struct delayed_store *s = &f->stores.at[i];
+    if (s->slot == slot && s->committed == TS_NONE && run.mover != NULL &&
+        pid_of(s->at) != pid_of(run))
+      s->overwritten = f->time;
+  }
+}
+
+static bool note_event(struct follower *f, uint32_t time) {
+  const struct details *d = f->details;
+  const struct ts_observer observer = {
+      .deed = note_deed, .mark = note_mark, .flow = note_flow, .context = f};
+  f->time = time;
+  f->n_finished = 0;
+  f->loads.waiting = 0;
+  const bool is_done = ts_explain_event(
+      f->ts, f->before, &(struct ts_event_prefix){.action = d->action, .n = d->n_steps},
+      &observer, d->budget);
+  finish_steps(f, d->n_steps);
+  return is_done;
+}
+
+/* Under PSO, a later store may arrive first. */
+static void find_overtaking_stores(struct follower *f) {
+  for (uint32_t k = 0; k < f->stores.n; k++)
+    for (uint32_t i = window_start(k); i < k; i++) {
+      struct delayed_store *s = &f->stores.at[i];
+      const struct delayed_store *later = &f->stores.at[k];
+      if (pid_of(s->at) == pid_of(later->at) && later->committed < s->committed &&
+          (s->overtaker.mover == NULL || later->committed < s->overtaker.time)) {
+        s->overtaker = (struct statement_run){later->at.mover, later->committed};
+        s->overtaker_began = later->at.time;
+      }
+    }
 }
 
 static bool follow_step(struct follower *f, const struct search_walk *walk) {
   if (walk->edge != NULL) {
-    if (!details_skim(f->details, &f->inside, f->before, f->length, walk->edge->event))
+    if (!details_skim(f->details, &f->inside, f->before, f->length, walk->edge->event) ||
+        !note_event(f, walk->n))
       return false;
-    note_event(f, walk->n);
   }
   if (walk->edge == NULL || walk->edge->kind != TS_MODEL_ERROR) {
     ts_copy(f->ts->shape, f->before, walk->state, walk->length);
@@ -164,56 +258,83 @@ static bool follow(struct follower *f, const struct search_trail *trail,
                    struct budget *budget) {
   struct search_walk walk;
   for (search_walk_open(&walk, f->ts, trail, budget); search_walk_next(&walk);)
-    if (!follow_step(f, &walk))
+    if (!follow_step(f, &walk)) {
+      f->is_cut = true;
       break;
+    }
+  find_overtaking_stores(f);
   return search_walk_close(&walk);
 }
 
 /* ---- the sentence ---- */
-
-/* What became of a delayed store, from the least telling to the most. */
-enum interest { STORE_ARRIVED, STORE_PENDING, STORE_OVERTAKEN, STORE_MISSED, STORE_REORDERED };
-
-/* A load that misses a store is a reordering only if the writer has gone on. */
-static enum interest interest_of(const struct delayed_store *s) {
-  const bool is_overtaken = s->overtaker.mover != NULL;
-  if (s->last_missed.mover != NULL)
-    return is_overtaken && s->overtaker.time < s->last_missed.time ? STORE_REORDERED
-                                                                   : STORE_MISSED;
-  if (is_overtaken)
-    return STORE_OVERTAKEN;
-  return s->committed == TS_NONE ? STORE_PENDING : STORE_ARRIVED;
-}
 
 static const char *where(const struct follower *f, struct statement_run run) {
   return arena_printf(f->arena, "%s:%u, step %u", run.mover->position.file,
                       run.mover->position.line, run.time);
 }
 
-/* Of the most telling stores, it is about the one that is missed last. Under release/acquire, a
- * store that no load misses tells nothing. */
-static const char *describe(const struct follower *f) {
-  const struct delayed_store *best = NULL;
-  const enum interest least = f->weak->model == TS_RA ? STORE_MISSED : STORE_PENDING;
-  for (const struct delayed_store *s = f->stores.at;
-       s != NULL && s < f->stores.at + f->stores.n; s++)
-    if (interest_of(s) >= least &&
-        (best == NULL || interest_of(s) > interest_of(best) ||
-         (interest_of(s) == interest_of(best) && s->last_missed.time > best->last_missed.time)))
-      best = s;
+static const char *head(const struct follower *f, const struct delayed_store *s) {
+  return arena_printf(f->arena, "the store '%s' of %s (%s) had not arrived", s->at.mover->text,
+                      s->at.mover->name, where(f, s->at));
+}
+
+/* A store that is missed before it is overtaken could as well have run after the load. */
+static const char *describe_miss(const struct follower *f) {
+  const struct miss *best = NULL;
+  uint32_t best_rank = 0;
+  for (uint32_t i = 0; i < MIN_OF(f->loads.n, STALE_LOADS); i++) {
+    const struct miss *m = &f->miss[i];
+    const enum stale_use use = stale_loads_use(&f->loads, i, f->failing);
+    if (m->store == TS_NONE || use == STALE_UNUSED)
+      continue;
+    const struct delayed_store *s = &f->stores.at[m->store];
+    const bool is_reordered = f->weak->model == TS_RA ||
+                              (s->overtaker.mover != NULL && s->overtaker.time <= m->at.time);
+    const uint32_t rank = is_reordered ? 1 + use : f->is_of_state && s->continued != 0;
+    if (rank > best_rank || (rank == best_rank && best != NULL && m->at.time > best->at.time)) {
+      best = m;
+      best_rank = rank;
+    }
+  }
   if (best == NULL)
     return NULL;
-  const char *head =
-      arena_printf(f->arena, "the store '%s' of %s (%s) had not arrived", best->at.mover->text,
-                   best->at.mover->name, where(f, best->at));
-  if (best->last_missed.mover != NULL)
-    return arena_printf(
-        f->arena, "%s when %s loaded %s (%s)", head, best->last_missed.mover->name,
-        details_cell_name(f->ts->shape, best->slot).at, where(f, best->last_missed));
-  if (best->overtaker.mover != NULL)
-    return arena_printf(f->arena, "%s when that process ran '%s' (%s)", head,
-                        best->overtaker.mover->text, where(f, best->overtaker));
-  return arena_printf(f->arena, "%s at the end of the run", head);
+  const struct delayed_store *s = &f->stores.at[best->store];
+  return arena_printf(f->arena, "%s when %s loaded %s (%s)", head(f, s), best->at.mover->name,
+                      details_cell_name(f->ts->shape, s->slot).at, where(f, best->at));
+}
+
+static const char *describe_store(const struct follower *f, const struct delayed_store *s) {
+  if (s->overtaker.mover == NULL)
+    return arena_printf(f->arena, "%s at the end of the run", head(f, s));
+  if (s->overtaker_began != 0)
+    return arena_printf(f->arena, "%s when its later store '%s' did (%s)", head(f, s),
+                        s->overtaker.mover->text, where(f, s->overtaker));
+  return arena_printf(f->arena, "%s when that process ran '%s' (%s)", head(f, s),
+                      s->overtaker.mover->text, where(f, s->overtaker));
+}
+
+/* True if a property reads the memory at the end, while the store is still delayed. */
+static bool is_missed_by_property(const struct follower *f, const struct delayed_store *s) {
+  for (uint32_t i = 0; f->is_of_state && f->failing != NULL && i < f->failing->n; i++)
+    if (f->failing->slot[i] == s->slot)
+      return s->committed == TS_NONE && s->continued != 0;
+  return false;
+}
+
+/* A delay is named only if something has seen it: a load whose value is used, the property, or
+ * a store of another process that it has outlasted. Under release/acquire, only loads can. */
+static const char *describe(const struct follower *f) {
+  const char *text = f->is_cut ? NULL : describe_miss(f);
+  const uint32_t n = f->is_cut || f->weak->model == TS_RA ? 0 : f->stores.n;
+  for (uint32_t i = 0; i < n && text == NULL; i++)
+    if (is_missed_by_property(f, &f->stores.at[i]))
+      text = describe_store(f, &f->stores.at[i]);
+  for (uint32_t i = 0; i < n && text == NULL; i++) {
+    const struct delayed_store *s = &f->stores.at[i];
+    if (s->overtaker.mover != NULL && s->overwritten >= s->overtaker.time)
+      text = describe_store(f, s);
+  }
+  return text;
 }
 
 /* ---- the places of fences ---- */
@@ -261,6 +382,19 @@ static const uint8_t *rate_places(const struct follower *f) {
 }
 
 /* ---- the guess ---- */
+
+/* What became of a delayed store, from the least telling to the most. */
+enum interest { STORE_ARRIVED, STORE_PENDING, STORE_OVERTAKEN, STORE_MISSED, STORE_REORDERED };
+
+/* A load that misses a store is a reordering only if the writer has gone on. */
+static enum interest interest_of(const struct delayed_store *s) {
+  const bool is_overtaken = s->continued != 0;
+  if (s->last_missed.mover != NULL)
+    return is_overtaken && s->continued < s->last_missed.time ? STORE_REORDERED : STORE_MISSED;
+  if (is_overtaken)
+    return STORE_OVERTAKEN;
+  return s->committed == TS_NONE ? STORE_PENDING : STORE_ARRIVED;
+}
 
 struct suspect {
   const struct ts_guess *guess;
@@ -320,14 +454,21 @@ static void close_follower(void *follower) {
   f->details = NULL;
 }
 
-struct reordering reordering_find(const struct ts *ts, const struct search_trail *trail,
-                                  struct budget *budget, struct arena *arena) {
+struct reordering reordering_find(const struct ts *ts, const struct search_error *error,
+                                  const struct ts_reads *failing, struct budget *budget,
+                                  struct arena *arena) {
+  const struct search_trail *trail = &error->trail;
   if (ts_notes(ts->shape)->weak == NULL || trail->initial == TS_NONE)
     return (struct reordering){0};
   struct follower *f = ARENA_NEW(arena, struct follower);
   *f = (struct follower){.ts = ts,
                          .weak = ts_notes(ts->shape)->weak,
                          .arena = arena,
+                         .failing = failing,
+                         .is_of_state = !error->in_last_event &&
+                                        error->kind != SEARCH_DEADLOCK &&
+                                        error->kind != SEARCH_INVALID_END,
+                         .loads = stale_loads_open(arena, ts->shape->n_slots),
                          .before = arena_alloc(arena, ts_stride(ts->shape) + 8u)};
   arena_at_close(arena, close_follower, f);
   f->details = details_open(ts, budget);

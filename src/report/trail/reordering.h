@@ -4,7 +4,7 @@
 #define CAIRN_REPORT_TRAIL_REORDERING_H
 
 #include "search/search.h"
-#include "ts/weak.h"
+#include "ts/describe/explain.h"
 
 #include "base/arena.h"
 
@@ -27,8 +27,9 @@ struct reordering {
 };
 
 /* Replays the trail. The result lives in the arena, and is empty under sequential consistency.
- */
-struct reordering reordering_find(const struct ts *, const struct search_trail *,
-                                  struct budget *, struct arena *);
+ * `failing` has what the failed condition reads, or is NULL. */
+struct reordering reordering_find(const struct ts *, const struct search_error *,
+                                  const struct ts_reads *failing, struct budget *,
+                                  struct arena *);
 
 #endif

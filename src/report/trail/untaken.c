@@ -369,6 +369,7 @@ static struct untaken describe(const struct survey *s, uint64_t selected) {
         (struct untaken_option){.process = steps_mover(shape, m),
                                 .statement = arena_printf(s->arena, "%s", text),
                                 .position = m->position,
+                                .call = m->call,
                                 .enabled = s->candidate[i].enabled,
                                 .is_value = s->candidate[i].select.slot != 0,
                                 .starved = is_only_statement(s, m) ? m->owner : NULL};

@@ -12,7 +12,8 @@
 struct untaken_option {
   const char *process, *statement;
   struct ts_position position;
-  uint32_t enabled; /* the number of the cycle's states in which it is enabled */
+  const struct ts_call *call; /* of the inline around it, or NULL */
+  uint32_t enabled;           /* the number of the cycle's states in which it is enabled */
   bool is_value; /* a value of a select that is a loop, so `enabled` also counts states beside
                     the cycle */
   const struct ts_owner

@@ -188,6 +188,8 @@ static void print_head(const struct group *g, const struct steps *steps, int ind
   if (w->label != NULL || w->is_at_end)
     fprintf(out, " (%s%s%s)", w->label != NULL ? w->label : "",
             w->label != NULL && w->is_at_end ? ", " : "", w->is_at_end ? "a valid end" : "");
+  if (w->is_in_atomic && !w->is_at_end)
+    fputs(" in the middle of an atomic sequence", out);
 }
 
 /* A net has no process, and so only options. */

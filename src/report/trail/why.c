@@ -5,6 +5,9 @@
 #include "report/format/style.h"
 #include "report/trail/unfairness.h"
 #include "ts/claim.h"
+#include "ts/product/product.h"
+
+#include "base/source.h"
 
 #include <string.h>
 
@@ -88,9 +91,50 @@ static uint32_t undefined_property(const struct analysis *f) {
   return TS_NONE;
 }
 
+/* The propositions with which the claim goes from the last state to its error, or 0. */
+static uint64_t deciding_propositions(const struct analysis *f, uint64_t letter) {
+  const struct claim *claim = f->ts->shape->product_of;
+  const uint32_t at = ts_product_state(f->last);
+  for (uint32_t i = claim->first[at]; i < claim->first[at + 1]; i++) {
+    const struct claim_edge *e = &claim->edge[i];
+    for (uint32_t k = 0; k < e->n_cubes && claim_is_doomed(claim, e->to); k++)
+      if ((e->cube[k].positive & ~letter) == 0 && (e->cube[k].negative & letter) == 0)
+        return e->cube[k].positive | e->cube[k].negative;
+  }
+  return 0;
+}
+
+/* Names those propositions, with their values. False if there is no choice, or it is unknown.
+ */
+static bool read_deciding(struct analysis *f) {
+  const uint32_t n = propositions_count(f->ts);
+  if (n < 2 || f->ts->shape->product_of->first_transient != 0)
+    return false;
+  const uint64_t letter = propositions_read(f->ts, f->last, f->last_length).holds;
+  const uint64_t deciding = deciding_propositions(f, letter);
+  const char *all = NULL;
+  for (uint32_t i = 0; i < n; i++) {
+    if ((deciding >> i & 1) == 0)
+      continue;
+    const char *name = source_bare(f->arena, propositions_text(f->ts, i));
+    const char *text =
+        arena_printf(f->arena, "%s is %s", name, letter >> i & 1 ? "true" : "false");
+    f->reads.values = NULL;
+    ts_explain_proposition(f->ts, i, f->last, f->arena, &f->reads);
+    const char *values = f->reads.values;
+    if (values != NULL)
+      text = strncmp(values, text, strlen(name) + 1) == 0
+                 ? values
+                 : arena_printf(f->arena, "%s: %s", text, values);
+    all = all == NULL ? text : arena_printf(f->arena, "%s; %s", all, text);
+  }
+  f->reads.values = all;
+  return all != NULL;
+}
+
 static void explain_values(struct analysis *f, const struct search_error *error,
                            struct why *why) {
-  struct writers_request request = {.trail = &error->trail,
+  struct writers_request request = {.run = {.ts = f->ts, .trail = &error->trail},
                                     .details = f->details,
                                     .inside = f->inside,
                                     .reads = &f->reads,
@@ -102,15 +146,16 @@ static void explain_values(struct analysis *f, const struct search_error *error,
   if (why->step.is_found)
     return;
   if (error->in_last_event && details_blames_claim(f->ts->shape, error->index)) {
-    request.is_claim = true;
+    request.run.is_claim = true;
     ts_explain_reads(f->ts, TS_NONE, f->before, f->arena, &f->reads);
   } else if (error->in_last_event) {
     why->values = fault_values(f, error->index);
-    request.fault = why->values == NULL ? NULL : &f->ts->shape->fault[error->index];
+    request.run.fault = why->values == NULL ? NULL : &f->ts->shape->fault[error->index];
   } else {
     const uint32_t i = error->kind == SEARCH_MODEL_ERROR ? undefined_property(f) : error->index;
     why->values = ts_explain_property(f->ts, i, f->last, f->arena);
-    ts_explain_reads(f->ts, i, f->last, f->arena, &f->reads);
+    if (!why->is_of_claim || !read_deciding(f))
+      ts_explain_reads(f->ts, i, f->last, f->arena, &f->reads);
   }
   if (f->reads.values != NULL)
     why->values = f->reads.values;
@@ -133,6 +178,8 @@ static void explain_error(struct analysis *f, const struct search_error *error,
     why->is_stuck = true;
     why->removed = f->removed;
     ts_explain_waiters(f->ts, f->last, f->arena, &why->waiters);
+    why->senders = origins_find(&(struct origins_run){.ts = f->ts, .trail = &error->trail},
+                                why->waiters.reads, f->arena);
     why->is_deadlock = has_stuck_process(f->ts->shape, &why->waiters);
     break;
   case SEARCH_ASSERTION:
@@ -140,9 +187,9 @@ static void explain_error(struct analysis *f, const struct search_error *error,
   case SEARCH_MODEL_ERROR:
   case SEARCH_CLAIM:
     explain_values(f, error, why);
-    why->lacks_channel = error->kind == SEARCH_MODEL_ERROR && f->reads.lacks_channel &&
-                         error->index < f->ts->shape->n_faults &&
-                         f->ts->shape->fault[error->index].is_channel;
+    if (error->kind == SEARCH_MODEL_ERROR && error->index < f->ts->shape->n_faults &&
+        f->ts->shape->fault[error->index].is_channel)
+      why->lack = f->reads.lack;
     why->is_deadlock =
         f->n > 0 && steps_is_deadlocked(f->ts, &f->edge, f->last, f->last_length);
     break;
@@ -199,11 +246,10 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
                                       (error->kind == SEARCH_CLAIM && !error->in_last_event))};
   if (error->kind >= SEARCH_UNBOUNDED)
     return false;
-  if (error->kind != SEARCH_NO_ERROR)
-    why->reordering = reordering_find(ts, &error->trail, budget, arena);
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0) {
     const struct claim_blame blame = search_trail_failing(ts, &error->trail, arena);
     why->failing = blame.values;
+    why->reordering = reordering_find(ts, error, NULL, budget, arena);
     return explain_cycle(ts, &error->trail, &blame, budget, arena, &why->cycle) ||
            why->reordering.rating != NULL || why->failing != NULL;
   }
@@ -222,6 +268,8 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
   if (f.details != NULL)
     explain_error(&f, error, why);
   close_scratch(s);
+  why->reordering =
+      reordering_find(ts, error, why->is_stuck ? why->waiters.reads : &f.reads, budget, arena);
   return why->is_stuck || why->is_deadlock || why->is_of_claim || why->values != NULL ||
          why->writers.n > 0 || why->reordering.rating != NULL;
 }
@@ -312,12 +360,19 @@ static void print_formula(const struct why *why, const struct steps *steps) {
   if (why->is_of_claim && claim->text != NULL && claim->position.file != NULL)
     fprintf(steps->out, "%*sthe formula is %s (%s:%u)\n", steps->number_width + 2, "",
             claim->text, steps_file(steps, claim->position.file), claim->position.line);
+  if (why->is_of_claim && claim->constants != NULL)
+    fprintf(steps->out, "%*sin the formula, %s\n", steps->number_width + 2, "",
+            claim->constants);
 }
 
 static void print_deadlock(const struct why *why, const struct steps *steps) {
   const int indent = steps->number_width + 2;
   const struct ts_position *trace = &why->waiters.unfinished;
   waiters_print_stuck(&why->waiters, steps, indent);
+  origins_print_senders(why->senders, why->waiters.reads, steps, indent);
+  if (why->waiters.leftover != NULL)
+    fprintf(steps->out, "%*sa valid end needs empty channels, but %s\n", indent, "",
+            why->waiters.leftover);
   if (trace->file != NULL)
     fprintf(steps->out,
             "%*sthe trace is unfinished: it waits at %s:%u, which has no end label\n", indent,
@@ -338,9 +393,11 @@ void why_print_cause(const struct why *why, const struct steps *steps) {
   bad_step_print(&why->step, steps);
   print_reordering(why, steps);
   writers_print(&why->writers, steps);
-  if (why->lacks_channel)
-    fprintf(steps->out, "%*shint: an initialiser creates a channel: chan c = [1] of { byte }\n",
-            indent, "");
+  if (why->lack != TS_NO_LACK)
+    fprintf(steps->out, "%*shint: %s\n", indent, "",
+            why->lack == TS_NO_KEYBOARD
+                ? "only cairn sim reads STDIN; for a check, choose the input with if or select"
+                : "an initialiser creates a channel: chan c = [1] of { byte }");
   cycle_print(&why->cycle, steps);
   if (why->is_stuck)
     print_deadlock(why, steps);

@@ -21,15 +21,16 @@ struct why {
   bool is_stuck;             /* the error is a deadlock or an invalid end state */
   struct ts_waiters waiters; /* with is_stuck: what each process waits for */
   struct waiters_removed removed;
-  const char *values;     /* those that caused a failure or that a claim reads, or NULL */
-  struct writers writers; /* the steps that last wrote `values` */
-  const char *failing;    /* the values for which a formula fails on a lasso, or NULL */
+  const struct origin *senders; /* for waiters.reads; or NULL */
+  const char *values;           /* those that caused a failure or that a claim reads, or NULL */
+  struct writers writers;       /* the steps that last wrote `values` */
+  const char *failing;          /* the values for which a formula fails on a lasso, or NULL */
   struct bad_step step;
   struct cycle cycle;
   struct reordering reordering;
-  bool is_of_claim;   /* the run violates the claim, and not a property of the model */
-  bool is_deadlock;   /* a finite run ends with a process stuck outside a valid end */
-  bool lacks_channel; /* the error is the use of a channel variable that holds none */
+  bool is_of_claim;  /* the run violates the claim, and not a property of the model */
+  bool is_deadlock;  /* a finite run ends with a process stuck outside a valid end */
+  enum ts_lack lack; /* if the error is the use of a channel variable that holds none */
 };
 
 /* Replays the error's trail. The result lives in the arena, which jumps to its guard if memory

@@ -92,8 +92,8 @@ static void note_writes(struct finder *f, struct ts_event event) {
 static void note_step(struct finder *f, const struct search_walk *walk) {
   const struct writers_request *r = f->request;
   f->step = walk->n;
-  if (walk->edge != NULL && (r->fault != NULL || r->is_claim) &&
-      walk->n == r->trail->n_events) {
+  if (walk->edge != NULL && (r->run.fault != NULL || r->run.is_claim) &&
+      walk->n == r->run.trail->n_events) {
     if (f->is_second)
       details_read(r->details, r->inside, f->previous, f->length, walk->edge->event);
     return;
@@ -108,10 +108,28 @@ static void note_step(struct finder *f, const struct search_walk *walk) {
 
 static bool replay(struct finder *f) {
   struct search_walk walk;
-  for (search_walk_open(&walk, f->ts, f->request->trail, f->request->details->budget);
+  for (search_walk_open(&walk, f->ts, f->request->run.trail, f->request->details->budget);
        search_walk_next(&walk);)
     note_step(f, &walk);
   return search_walk_close(&walk);
+}
+
+/* The statement that commits a store is a fence, or any other, so the store takes its place. */
+static void finish(struct last_write *w, bool may_be_commit) {
+  w->step = w->is_new ? 0 : w->step;
+  if (w->origin.committed != 0 && w->origin.committed >= w->step) {
+    w->step = w->origin.committed;
+    w->mover = w->origin.stored.mover;
+  } else if (may_be_commit && w->scope->owner == NULL) {
+    w->mover = NULL;
+  }
+}
+
+/* The step of the store that the write commits, if that is an earlier one; else 0. */
+static uint32_t delayed_since(const struct last_write *w) {
+  return w->origin.committed == w->step && w->origin.stored.step < w->step
+             ? w->origin.stored.step
+             : 0;
 }
 
 struct writers writers_find(const struct writers_request *r, struct arena *arena) {
@@ -121,12 +139,14 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
                      .ts = d->ts,
                      .list.shape = shape,
                      .list.has_more = r->reads->has_more,
-                     .list.is_claim = r->is_claim,
+                     .list.is_claim = r->run.is_claim,
                      .list.at = ARENA_ARRAY(arena, r->reads->n, struct last_write),
                      .previous = arena_alloc(arena, ts_stride(shape) + 8u)};
+  const struct origin *origin = origins_find(&r->run, r->reads, arena);
   for (uint32_t i = 0; i < r->reads->n; i++) {
     struct last_write *w = &f.list.at[f.list.n];
     struct value value;
+    w->origin = origin != NULL ? origin[i] : (struct origin){0};
     w->at = (struct value_cursor){r->reads->slot[i] + (shape->product_of != NULL ? 1 : 0),
                                   r->reads->place[i]};
     const struct ts_variable *v = &shape->variable[shape->slot[w->at.slot].variable];
@@ -144,15 +164,15 @@ struct writers writers_find(const struct writers_request *r, struct arena *arena
   if (!f.is_second || !replay(&f))
     return (struct writers){0};
   const struct ts_observer observer = {.deed = note_deed, .context = &f};
-  if (r->fault != NULL)
+  if (r->run.fault != NULL)
     ts_explain_fault(f.ts, f.previous,
                      &(struct ts_event_prefix){.action = d->action,
                                                .n = d->n_steps,
-                                               .position = r->fault->position,
+                                               .position = r->run.fault->position,
                                                .observer = &observer},
                      arena);
   for (struct last_write *w = f.list.at; w < f.list.at + f.list.n; w++)
-    w->step = w->is_new ? 0 : w->step;
+    finish(w, ts_notes(shape)->weak != NULL && origin == NULL);
   return f.list;
 }
 
@@ -181,10 +201,39 @@ static uint32_t print_earlier(const struct last_write *w, uint32_t named,
   return w->earlier_step;
 }
 
+static void print_write(const struct ts_shape *shape, const struct last_write *w,
+                        const struct steps *steps) {
+  fprintf(steps->out, "%*s%s was %swritten in step %u", steps_note_indent(steps), "",
+          value_label(w->scope, w->name).at, w->only_changes ? "" : "last ", w->step);
+  if (delayed_since(w) != 0)
+    fprintf(steps->out, ", which committed the store of step %u", delayed_since(w));
+  if (w->mover != NULL && w->mover->position.file != NULL) {
+    fputs(" by ", steps->out);
+    origins_print_statement(shape, w->mover, steps);
+  }
+  fputs(w->only_changes ? ", and has not changed since\n" : "\n", steps->out);
+}
+
+/* Returns the step that it has named, whose statement the next call does not repeat. */
+static uint32_t print_sender(const struct last_write *w, uint32_t named,
+                             const struct steps *steps) {
+  const struct origin_step *sent = &w->origin.sent;
+  if (sent->mover == NULL)
+    return named;
+  fprintf(steps->out, "%*sits value was sent in step %u", steps_note_indent(steps) + 2, "",
+          sent->step);
+  if (sent->step != named) {
+    fputs(" by ", steps->out);
+    origins_print_statement(steps->ts->shape, sent->mover, steps);
+  }
+  fputc('\n', steps->out);
+  return sent->step;
+}
+
 void writers_print(const struct writers *list, const struct steps *steps) {
   const struct ts_shape *shape = list->shape;
   const int indent = steps_note_indent(steps);
-  uint32_t n_earlier = 0, named = 0;
+  uint32_t n_earlier = 0, named = 0, sent = 0;
   if (list->is_claim)
     fprintf(steps->out, "%*sthe claim reads the state before this step:\n", indent, "");
   for (uint32_t i = 0; i < list->n; i++) {
@@ -197,15 +246,8 @@ void writers_print(const struct writers *list, const struct steps *steps) {
       n_earlier++;
     if (w->step == 0 || n_later >= WRITERS_LINES)
       continue;
-    fprintf(steps->out, "%*s%s was %swritten in step %u", indent, "",
-            value_label(w->scope, w->name).at, w->only_changes ? "" : "last ", w->step);
-    if (w->mover != NULL && w->mover->position.file != NULL) {
-      fprintf(steps->out, " by %s: %s (", steps_mover(shape, w->mover),
-              steps_statement(shape, steps_as_written(shape, w->mover)));
-      steps_print_place(steps, &w->mover->position);
-      fputc(')', steps->out);
-    }
-    fputs(w->only_changes ? ", and has not changed since\n" : "\n", steps->out);
+    print_write(shape, w, steps);
+    sent = print_sender(w, sent, steps);
     named = print_earlier(w, named, steps);
   }
   if (n_earlier > 0)
@@ -216,18 +258,31 @@ void writers_print(const struct writers *list, const struct steps *steps) {
             TS_MAX_READS);
 }
 
+static void write_statement(const struct ts_shape *shape, const struct ts_mover *m,
+                            struct json *json) {
+  const struct ts_position nowhere = {0};
+  json_put_string(json, "process", m == NULL ? NULL : steps_mover(shape, m));
+  json_put_string(json, "statement", m == NULL ? NULL : steps_statement(shape, m));
+  steps_write_position(json, m == NULL ? &nowhere : &m->position);
+}
+
 void writers_write_json(const struct writers *list, struct json *json) {
   json_open_array(json, "writers", false);
   for (uint32_t i = 0; list != NULL && i < list->n; i++) {
-    const struct ts_mover *m = list->at[i].mover;
+    const struct origin_step *sent = &list->at[i].origin.sent;
     json_open_object(json, NULL, true);
     json_put_string(json, "name", list->at[i].name);
     json_put_unsigned(json, "step", list->at[i].step);
     json_put_bool(json, "only_changes", list->at[i].only_changes);
-    json_put_string(json, "process", m == NULL ? NULL : steps_mover(list->shape, m));
-    json_put_string(json, "statement", m == NULL ? NULL : steps_statement(list->shape, m));
-    const struct ts_position nowhere = {0};
-    steps_write_position(json, m == NULL ? &nowhere : &m->position);
+    write_statement(list->shape, list->at[i].mover, json);
+    if (delayed_since(&list->at[i]) != 0)
+      json_put_unsigned(json, "stored", delayed_since(&list->at[i]));
+    if (sent->mover != NULL) {
+      json_open_object(json, "sent", true);
+      json_put_unsigned(json, "step", sent->step);
+      write_statement(list->shape, sent->mover, json);
+      json_close_object(json);
+    }
     json_close_object(json);
   }
   json_close_array(json);

@@ -2,9 +2,7 @@
 #ifndef CAIRN_REPORT_TRAIL_WRITERS_H
 #define CAIRN_REPORT_TRAIL_WRITERS_H
 
-#include "report/trail/steps.h"
-
-#include "search/search.h"
+#include "report/trail/origins.h"
 
 struct last_write {
   char name[VALUE_NAME];
@@ -17,23 +15,22 @@ struct last_write {
   const char *earlier_process, *process;
   bool only_changes; /* later steps may have written the same value */
   bool is_new;       /* the step only starts its process */
+  struct origin origin;
 };
 
 struct writers {
   const struct ts_shape *shape;
   uint32_t n;
   struct last_write *at;
-  bool has_more, is_claim; /* as in struct writers_request */
+  bool has_more, is_claim; /* as in struct ts_reads and struct origins_run */
 };
 
 struct writers_request {
-  const struct search_trail *trail;
+  struct origins_run run;
   struct details *details; /* scratch space, like `inside`, which may be NULL */
   struct inside *inside;
   const struct ts_reads *reads;
-  const uint8_t *last;          /* the last state */
-  const struct ts_fault *fault; /* the fault that the last event raises, or NULL */
-  bool is_claim;                /* the claim raises it, before the model moves */
+  const uint8_t *last; /* the last state */
 };
 
 /* Replays the run. The result lives in the arena, and is empty if the budget is exhausted. */

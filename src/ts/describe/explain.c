@@ -60,7 +60,15 @@ void ts_explain_reads(const struct ts *ts, uint32_t property, const uint8_t *sta
     e->reads(e, true, property, system_state(ts, state), arena, reads);
   else
     for (uint32_t i = 0; claim != NULL && i < claim_n_all_atoms(claim); i++)
-      e->reads(e, false, claim->first_atom + i, system_state(ts, state), arena, reads);
+      ts_explain_proposition(ts, i, state, arena, reads);
+}
+
+void ts_explain_proposition(const struct ts *ts, uint32_t i, const uint8_t *state,
+                            struct arena *arena, struct ts_reads *reads) {
+  const struct ts_explain *e = explain_of(ts);
+  if (e != NULL && e->reads != NULL)
+    e->reads(e, false, ts->shape->product_of->first_atom + i, system_state(ts, state), arena,
+             reads);
 }
 
 const char *ts_explain_fault(const struct ts *ts, const uint8_t *before,

@@ -31,6 +31,7 @@ struct ts_waiter {
   bool is_at_end;               /* it is at a valid end state */
   bool has_ended;               /* it only waits to be removed */
   bool is_at_loop;              /* it is at the head of its outermost loop */
+  bool is_in_atomic;            /* it has begun an atomic sequence, and not finished it */
   bool only_receives;           /* all its statements there are receives */
   uint32_t n_blocked, n_more;   /* statements listed, and statements omitted */
   const struct ts_blocked *blocked;
@@ -40,6 +41,10 @@ struct ts_waiters {
   uint32_t n;
   const struct ts_waiter *at;
   struct ts_position unfinished; /* where a trace assertion must not stop; else no file */
+  const char *leftover;          /* the messages that make the state an invalid end; or NULL */
+  /* What blocks those that are not at a valid end: the variables of guards, and the first cell
+   * of a channel whose first message does not match. May be NULL. */
+  const struct ts_reads *reads;
 };
 
 /* The statements that an event executed up to a fault, as actions. */
@@ -87,6 +92,17 @@ enum ts_deed {
   TS_FAILS
 };
 
+/* A use of values: an assignment, which follows at once, or else a condition, a message, or the
+ * arguments of `run` or of a print. */
+struct ts_flow {
+  const struct ts_reads *reads; /* the slots from which it is computed */
+  uint32_t target;              /* the slot that is assigned, or TS_NONE */
+  uint32_t source;              /* the slot of which that becomes a copy, or TS_NONE */
+  bool is_received;             /* it gets a field of the latest message */
+  bool is_passive;              /* an assertion or a print, on which no later step depends */
+  bool is_added;                /* weak memory has added it */
+};
+
 /* Callbacks for what happens inside an event. `step` counts its inner steps from 0. `value` has
  * the fields of the message, or is NULL if they are unknown. All but `deed` may be NULL. */
 struct ts_observer {
@@ -97,7 +113,15 @@ struct ts_observer {
   void (*mark)(void *context, const struct ts_mark *);
   /* A step with ts_mover.is_select begins while the select's variable has this value. */
   void (*select)(void *context, uint32_t step, uint32_t slot, int32_t value);
+  void (*flow)(void *context, uint32_t step, const struct ts_flow *);
   void *context;
+};
+
+/* Why a statement fails for lack of a channel. */
+enum ts_lack {
+  TS_NO_LACK,
+  TS_UNINITIALISED, /* a channel variable is 0 */
+  TS_NO_KEYBOARD    /* it is STDIN */
 };
 
 /* The variables that a failed condition reads, as slots of the model without a claim. A channel
@@ -107,7 +131,8 @@ struct ts_reads {
   uint32_t n, slot[TS_MAX_READS];
   uint32_t place[TS_MAX_READS]; /* within the unit of a net; else 0 */
   bool has_more;
-  bool lacks_channel; /* the statement fails because a channel variable is 0 */
+  bool wants_added; /* set by the caller: also list the variables that weak memory has added */
+  enum ts_lack lack;
   const char *values; /* the slots' values for people, as in "v = 2, applied[1] = 0"; or NULL */
 };
 
@@ -170,6 +195,9 @@ const char *ts_explain_property(const struct ts *, uint32_t property, const uint
 /* Adds what a property reads. That which a product adds reads the claim's propositions. */
 void ts_explain_reads(const struct ts *, uint32_t property, const uint8_t *state,
                       struct arena *, struct ts_reads *);
+/* Likewise for one proposition of a product's claim. */
+void ts_explain_proposition(const struct ts *, uint32_t i, const uint8_t *state, struct arena *,
+                            struct ts_reads *);
 /* The values with which the last of the statements failed. `before` is the state before the
  * event. */
 const char *ts_explain_fault(const struct ts *, const uint8_t *before,

@@ -204,10 +204,9 @@ static struct ir_expr *binary(struct promela_lower *l, const struct promela_expr
   return result;
 }
 
-struct ir_expr *lower_conditional(struct promela_lower *l, const struct promela_expr *e,
-                                  lower_function *part) {
-  struct ir_expr *a = part(l, e->a);
-  struct ir_expr *b = part(l, e->b), *c = part(l, e->c);
+static struct ir_expr *conditional(struct promela_lower *l, const struct promela_expr *e) {
+  struct ir_expr *a = lower_expr(l, e->a);
+  struct ir_expr *b = lower_expr(l, e->b), *c = lower_expr(l, e->c);
   if (a->kind == IR_CONST)
     return a->value != 0 ? b : c;
   struct ir_expr *result = lower_new(l, IR_COND, e->span);
@@ -602,6 +601,16 @@ static struct ir_expr *unary(struct promela_lower *l, const struct promela_expr 
   return x;
 }
 
+/* `a -> b` is !a || b, and `a <-> b` is !a == !b. */
+static struct ir_expr *arrow(struct promela_lower *l, const struct promela_expr *e) {
+  struct ir_expr *a = lower_unary(l, IR_NOT, lower_expr(l, e->a)), *b = lower_expr(l, e->b);
+  struct ir_expr *x = e->kind == PROMELA_IMPLIES
+                          ? lower_binary(l, IR_OR, a, b)
+                          : lower_binary(l, IR_EQ, a, lower_unary(l, IR_NOT, b));
+  x->span = e->span;
+  return x;
+}
+
 /* Lowers by kind. Outside a process and its initialisers, `timeout` becomes IR_STUCK, a test of
  * the state in which no process can move. */
 static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_expr *e) {
@@ -626,13 +635,10 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
   case PROMELA_NP:
     return lower_new(l, IR_NONPROGRESS, e->span);
   case PROMELA_COND:
-    return lower_conditional(l, e, lower_expr);
+    return conditional(l, e);
   case PROMELA_IMPLIES:
-    return lower_binary(l, IR_OR, lower_unary(l, IR_NOT, lower_expr(l, e->a)),
-                        lower_expr(l, e->b));
   case PROMELA_EQUIVALENT:
-    return lower_binary(l, IR_EQ, lower_unary(l, IR_NOT, lower_expr(l, e->a)),
-                        lower_unary(l, IR_NOT, lower_expr(l, e->b)));
+    return arrow(l, e);
   default:
     if (ir_is_operator(promela_operator(e)))
       return e->b == NULL ? unary(l, e) : binary(l, e);
@@ -673,6 +679,8 @@ struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e
       e->is_bound || (e->is_unrolled && !lowered->is_form && lowered->kind == IR_CONST &&
                       e->kind != PROMELA_CONST);
   lowered->is_in_macro |= e->is_in_macro;
+  if (e->macro != NULL)
+    lowered->macro = e->macro;
   for (const struct promela_expr *part = e; part->kind == PROMELA_FIELD; part = part->b)
     lowered->is_in_macro |= part->b->is_in_macro;
   while (e->kind == PROMELA_FIELD && e->call == l->call)

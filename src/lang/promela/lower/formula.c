@@ -71,34 +71,6 @@ bool lower_atom_of(struct promela_lower *l, const char *text, struct ir_expr *e,
   return true;
 }
 
-static struct ir_expr *negation(struct promela_lower *l, struct ir_expr *e) {
-  return lower_unary(l, IR_NOT, e);
-}
-
-/* Lowers a condition without temporal operators, which may contain -> and <->. */
-static struct ir_expr *condition_of(struct promela_lower *l, const struct promela_expr *e) {
-  // NOLINTNEXTLINE(clang-analyzer-core.NullDereference): a binary operator has both operands
-  if (e->is_unrolled)
-    return lower_expr(l, e);
-  switch (e->kind) {
-  case PROMELA_NOT:
-    return negation(l, condition_of(l, e->a));
-  case PROMELA_AND:
-    return lower_binary(l, IR_AND, condition_of(l, e->a), condition_of(l, e->b));
-  case PROMELA_OR:
-    return lower_binary(l, IR_OR, condition_of(l, e->a), condition_of(l, e->b));
-  case PROMELA_IMPLIES:
-    return lower_binary(l, IR_OR, negation(l, condition_of(l, e->a)), condition_of(l, e->b));
-  case PROMELA_EQUIVALENT:
-    return lower_binary(l, IR_EQ, negation(l, condition_of(l, e->a)),
-                        negation(l, condition_of(l, e->b)));
-  case PROMELA_COND:
-    return lower_conditional(l, e, condition_of);
-  default:
-    return lower_expr(l, e);
-  }
-}
-
 static bool is_same_span(struct span a, struct span b) {
   return a.source == b.source && a.begin == b.begin && a.end == b.end;
 }
@@ -133,7 +105,7 @@ static const char *atom_text(struct promela_lower *l, const struct promela_expr 
 
 bool lower_atom(struct promela_lower *l, const struct promela_expr *e, uint32_t first,
                 struct claim_cube *cube, bool *too_many) {
-  struct ir_expr *condition = condition_of(l, e);
+  struct ir_expr *condition = lower_expr(l, e);
   return lower_atom_of(l, atom_text(l, e, condition, false), condition, first, cube, too_many);
 }
 
@@ -143,6 +115,8 @@ bool lower_atom(struct promela_lower *l, const struct promela_expr *e, uint32_t 
 enum { MAX_ATOMS = 4 * CLAIM_PREMISES };
 /* The conditions within quantifiers that are tested for vacuity. */
 enum { MAX_COPIED = 256 };
+/* The bytes after which claim.constants gets no further entry. */
+enum { MAX_CONSTANTS = 100 };
 
 struct formula_builder {
   struct promela_lower *l;
@@ -150,6 +124,7 @@ struct formula_builder {
   bool too_many, keeps_constants, has_copies;
   const char *values;     /* those of the quantifiers around the current subformula, or NULL */
   uint32_t n_copied;      /* split(): the leaves within quantifiers */
+  const char *constants;  /* as in struct claim */
   bool keeps_quantifiers; /* split(): one without temporal operators is a leaf */
 };
 
@@ -195,14 +170,25 @@ static bool is_borrowed(const struct promela_expr *e, const struct promela_expr 
   return own.begin <= other.begin && other.begin < own.end;
 }
 
+static const char *join_values(struct arena *arena, const char *outer, const char *inner) {
+  return outer == NULL || inner == NULL ? (outer == NULL ? inner : outer)
+                                        : arena_printf(arena, "%s, %s", outer, inner);
+}
+
 /* Turns a condition into a leaf. `parent` is the enclosing formula, or NULL. */
 static const struct ltl_node *atom_of(struct formula_builder *r, const struct promela_expr *e,
                                       const struct promela_expr *parent) {
   struct arena *arena = r->l->arena;
-  struct ir_expr *condition = condition_of(r->l, e);
+  struct ir_expr *condition = lower_expr(r->l, e);
   const char *text = atom_text(r->l, e, condition, is_borrowed(e, parent));
   if (r->values != NULL)
     text = arena_printf(arena, "%s with %s", source_bare(arena, text), r->values);
+  if (condition->kind == IR_CONST && e->kind != PROMELA_CONST && !e->is_unrolled &&
+      (r->constants == NULL || strlen(r->constants) < MAX_CONSTANTS))
+    r->constants = join_values(arena, r->constants,
+                               arena_printf(arena, "%s is always %s",
+                                            source_bare(arena, promela_expr_text(arena, e)),
+                                            condition->value != 0 ? "true" : "false"));
   if (r->keeps_constants &&
       condition->kind == IR_CONST) { /* n == n or n != n, a new atom each time */
     condition = lower_new(r->l, condition->value != 0 ? IR_EQ : IR_NE, e->span);
@@ -218,11 +204,6 @@ static const struct ltl_node *atom_of(struct formula_builder *r, const struct pr
   node->is_copy = e->is_unrolled;
   node->text = r->l->ir.atoms.at[r->first + node->atom].text;
   return literal.is_negated ? ltl_node_make(arena, LTL_NOT, node, NULL, e->span) : node;
-}
-
-static const char *join_values(struct arena *arena, const char *outer, const char *inner) {
-  return outer == NULL || inner == NULL ? (outer == NULL ? inner : outer)
-                                        : arena_printf(arena, "%s, %s", outer, inner);
 }
 
 /* The values of the copies that the expression is, or NULL. */
@@ -375,6 +356,7 @@ bool lower_formula(struct promela_lower *l, const struct promela_formula *formul
     return lower_steps(l, formula->formula, claim, why);
   const struct ltl_node *root = node_of(&builder, formula->formula, NULL);
   const uint32_t n_atoms = claim->n_atoms = l->ir.atoms.n - builder.first;
+  claim->constants = builder.constants;
   *why = "it has too many different conditions";
   if (builder.too_many)
     return false;

@@ -186,8 +186,6 @@ void lower_elements(struct promela_lower *, const struct lower_storage *, struct
 struct lower_storage *lower_storage_of(struct promela_lower *, const struct promela_variable *);
 struct ir_expr *lower_expr(struct promela_lower *, const struct promela_expr *);
 /* Lowers (a -> b : c), using `part` for the operands. */
-struct ir_expr *lower_conditional(struct promela_lower *, const struct promela_expr *,
-                                  lower_function *part);
 /* Lowers a variable or field as an lvalue: an IR_VARIABLE or IR_ELEMENT. */
 struct ir_expr *lower_target(struct promela_lower *, const struct promela_expr *);
 /* Appends the lowered arguments, with each struct flattened into its scalars. */

@@ -122,6 +122,9 @@ static void increment(struct promela_lower *l, struct lower_effects *list,
     assign(l, list, stmt->span, lower_target(l, stmt->target), value);
 }
 
+/* An assertion of more bytes keeps the names of its macros, if that halves its text. */
+enum { LONG_ASSERTION = 80 };
+
 static void assertion(struct promela_lower *l, struct lower_effects *list,
                       const struct promela_stmt *stmt) {
   if (l->ignores_assertions) {
@@ -131,6 +134,11 @@ static void assertion(struct promela_lower *l, struct lower_effects *list,
   struct ir_effect *effect = new_effect(l, list, IR_ASSERT, stmt->span);
   effect->value = lower_expr(l, stmt->a);
   effect->text = stmt->text;
+  if (strlen(stmt->text) > LONG_ASSERTION && effect->value->kind != IR_CONST) {
+    const char *shown = ir_expr_shown(l->arena, &l->ir, effect->value, LONG_ASSERTION * 2);
+    effect->shown =
+        strlen(shown) < strlen(stmt->text) / 2 ? source_bare(l->arena, shown) : NULL;
+  }
   effect->spin_text = lower_spin_text(l, stmt);
 }
 

@@ -116,6 +116,7 @@ struct promela_expr {
   bool is_part; /* a variable, field or remote variable that is an argument of UNCHANGED */
   int32_t value;
   const struct promela_form *form; /* the outermost one, or NULL */
+  const char *macro;               /* as in struct ir_expr */
   const struct promela_symbol *symbol;
   struct promela_variable *variable;
   struct promela_proctype *proctype;

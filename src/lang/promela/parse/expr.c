@@ -9,6 +9,7 @@
  */
 #include "lang/ltl/mistakes.h"
 #include "lang/promela/parse/parser.h"
+#include "lang/promela/parse/remark.h"
 
 #include <string.h>
 
@@ -303,6 +304,31 @@ static bool check_operator_word(struct promela_parser *p) {
   return false;
 }
 
+/* A temporal operator takes a whole comparison. In `X(n) >= n`, the author means the next value
+ * of n instead, and the formula would hold in any model. */
+static bool check_temporal_operand(struct promela_parser *p, const struct promela_expr *e) {
+  const struct promela_expr *a = e->a, *first = a;
+  bool reads_more = false;
+  int32_t value;
+  for (; !first->parenthesised && first->form == NULL && ir_arity(promela_operator(first)) == 2;
+       first = first->a)
+    reads_more |= !promela_evaluate(first->b, PROMELA_NO_PID, &value);
+  if (e->kind == PROMELA_NEXT && first->parenthesised && !first->is_bound && reads_more &&
+      !p->model->is_tolerant) {
+    if (promela_error(p, promela_position_of(e),
+                      "this operator applies to the whole comparison, and gives no next value"))
+      promela_hint(p, "to compare with the state before a step, write [] (n >= old(n)); "
+                      "otherwise put the whole comparison in parentheses");
+    return false;
+  }
+  if (first != a && !p->is_command_line && !a->is_unrolled)
+    promela_remark(p->model, p->diag, e->span,
+                   "this operator applies to the whole comparison; Spin applies it to the "
+                   "first operand only",
+                   "put the comparison in parentheses");
+  return true;
+}
+
 /* unary: (- | ~ | !) unary | ([] | <> | X) expr, with operators above U | primary */
 static struct promela_expr *parse_unary(struct promela_parser *p) {
   enum promela_expr_kind kind;
@@ -331,7 +357,7 @@ static struct promela_expr *parse_unary(struct promela_parser *p) {
       return NULL;
     a = e;
   }
-  return e;
+  return kind < PROMELA_ALWAYS || check_temporal_operand(p, e) ? e : NULL;
 }
 
 /* ---- constants ---- */

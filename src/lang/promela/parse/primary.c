@@ -314,6 +314,7 @@ static bool is_implication(const struct promela_expr *e) {
  * an implication and then taken apart. */
 static struct promela_expr *parse_parentheses(struct promela_parser *p) {
   const struct promela_position begin = p->token.position;
+  const char *macro = p->token.macro;
   promela_advance(p);
   struct promela_expr *a = promela_parse_condition(p);
   if (a == NULL)
@@ -327,6 +328,8 @@ static struct promela_expr *parse_parentheses(struct promela_parser *p) {
     return NULL;
   a->span = promela_span_from(p, begin);
   a->parenthesised = true;
+  if (macro != NULL && a->type.is_bool)
+    a->macro = arena_printf(p->model->arena, "%s", macro);
   return a;
 }
 

@@ -422,6 +422,31 @@ static void release_arguments(struct promela_preprocessor *pp,
   }
 }
 
+static bool is_enclosed(const struct promela_tokens *tokens) {
+  uint32_t depth = 0, n = 0;
+  do {
+    depth += tokens->at[n].kind == PROMELA_T_LPAREN ? 1 : 0;
+    depth -= depth > 0 && tokens->at[n].kind == PROMELA_T_RPAREN ? 1 : 0;
+  } while (++n < tokens->n && depth > 0);
+  return depth == 0 && n == tokens->n && n > 1;
+}
+
+/* The text of a call for reports, without long arguments. */
+static const char *call_text(struct promela_preprocessor *pp, const struct promela_macro *macro,
+                             const struct promela_arguments *arguments) {
+  enum { MAX_TOKENS = 8, MAX_ARGUMENTS = 6 };
+  const char *list = macro->parameters.n > MAX_ARGUMENTS ? "…" : "";
+  if (!macro->is_function)
+    return arena_text(pp->token_arena, macro->name, macro->length);
+  for (uint32_t i = 0; i < macro->parameters.n && macro->parameters.n <= MAX_ARGUMENTS; i++) {
+    const struct promela_tokens *raw = &arguments->raw[i];
+    list = arena_printf(
+        pp->token_arena, "%s%s%s", list, i > 0 ? ", " : "",
+        raw->n > MAX_TOKENS ? "…" : promela_join(pp->token_arena, raw->at, raw->n, false));
+  }
+  return arena_printf(pp->token_arena, "%s(%s)", macro->name, list);
+}
+
 /* The expansion replaces the call from `first` to `last`. */
 static void note_origins(struct promela_preprocessor *pp, struct promela_tokens *out,
                          const struct promela_token *first, const struct promela_token *last) {
@@ -453,6 +478,8 @@ static bool expand_use(struct promela_preprocessor *pp, struct promela_macro *ma
     return false;
   const struct promela_token last = macro->is_function ? pp->terminator : *use;
   promela_pp_substitute(pp, macro, &arguments, use, &out);
+  if (out.n > 0 && is_enclosed(&out))
+    out.at[0].macro = call_text(pp, macro, &arguments);
   release_arguments(pp, macro, &arguments);
   if (pp->failed || !count_work(pp, out.n + 1, use))
     return false;

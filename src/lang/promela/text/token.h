@@ -162,11 +162,12 @@ struct promela_token {
   /* In an argument of an inline: the parameter that it replaces. */
   const struct promela_parameter *replaces;
   const struct promela_origin *origin; /* see origin.h; or NULL */
-  bool space, newline;                 /* preceded by white space; by a line end */
-  bool on_later_line; /* like `newline`, but counts line ends in comments and splices too */
-  bool no_expand;     /* a macro name that must not be expanded again */
-  bool joins_line;    /* a line end before it implies no semicolon */
-  bool implied;       /* an inserted semicolon */
+  const char *macro;   /* a parenthesis that encloses a macro's whole expansion: that call */
+  bool space, newline; /* preceded by white space; by a line end */
+  bool on_later_line;  /* like `newline`, but counts line ends in comments and splices too */
+  bool no_expand;      /* a macro name that must not be expanded again */
+  bool joins_line;     /* a line end before it implies no semicolon */
+  bool implied;        /* an inserted semicolon */
 };
 
 /* Where a token stands in the body that is being read. */
