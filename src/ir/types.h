@@ -219,6 +219,12 @@ static inline const struct ir_expr *ir_as_written(const struct ir_expr *e) {
   return e != NULL && e->kind == IR_COND && e->is_load ? e->c : e;
 }
 
+/* True for what `unchanged` has become, and for conjunctions of that. */
+static inline bool ir_is_unchanged(const struct ir_expr *e) {
+  return e->is_unchanged ||
+         (e->kind == IR_AND && ir_is_unchanged(e->b) && ir_is_unchanged(e->a));
+}
+
 /* The LENGTH, LOCATED or LIVE on which a term is built. Any other expression is its own. */
 static inline const struct ir_expr *ir_term_base(const struct ir_expr *e) {
   const bool is_term = e->term != IR_NO_TERM;

@@ -13,13 +13,9 @@ struct descent {
   struct deciding parts;
 };
 
-static bool is_unchanged(const struct ir_expr *x) {
-  return x->is_unchanged || (x->kind == IR_AND && is_unchanged(x->b) && is_unchanged(x->a));
-}
-
 bool deciding_is_connective(const struct ir_expr *x) {
   return (x->kind == IR_NOT || x->kind == IR_AND || x->kind == IR_OR || x->kind == IR_IMPLY) &&
-         x->term == IR_NO_TERM && !is_unchanged(x);
+         x->term == IR_NO_TERM && !ir_is_unchanged(x);
 }
 
 static bool is_known_as(const struct descent *d, const struct ir_expr *x, bool result) {
@@ -36,8 +32,11 @@ static bool add_part(struct descent *d, struct deciding_part part) {
  * if the other one does not. */
 static bool descend(struct descent *d, struct deciding_part part) {
   const struct ir_expr *x = part.x;
-  if (x->macro != NULL && x != d->root)
-    part.macro = x->macro;
+  if (x->macro != NULL && x != d->root) {
+    struct deciding_macro *macro = ARENA_NEW(d->arena, struct deciding_macro);
+    *macro = (struct deciding_macro){x->macro, part.macro};
+    part.macro = macro;
+  }
   if (!deciding_is_connective(x) || (x->is_form && x != d->root))
     return add_part(d, part);
   struct deciding_part a = {x->a, part.result, part.macro}, b = {x->b, part.result, part.macro};
@@ -71,7 +70,9 @@ struct deciding deciding_parts(struct arena *arena, const struct evaluation *e,
 
 const char *deciding_place(struct arena *arena, const struct deciding_part *part,
                            const char *text) {
-  return part->macro == NULL || strcmp(part->macro, text) == 0
-             ? ""
-             : arena_printf(arena, " (in %s)", part->macro);
+  const char *list = "";
+  for (const struct deciding_macro *m = part->macro; m != NULL; m = m->outer)
+    if (strcmp(m->call, text) != 0)
+      list = arena_printf(arena, "%s%sin %s", list, *list == '\0' ? " (" : ", ", m->call);
+  return *list == '\0' ? "" : arena_printf(arena, "%s)", list);
 }

@@ -7,10 +7,15 @@
 
 #include "ir/explain/evaluate.h"
 
+struct deciding_macro {
+  const char *call;
+  const struct deciding_macro *outer;
+};
+
 struct deciding_part {
   const struct ir_expr *x; /* no negation, unless it is a term or a form */
   bool result;
-  const char *macro; /* the call of the innermost macro around it, or NULL */
+  const struct deciding_macro *macro; /* the innermost one around it, or NULL */
 };
 
 struct deciding {
@@ -28,7 +33,7 @@ bool deciding_is_connective(const struct ir_expr *);
 struct deciding deciding_parts(struct arena *, const struct evaluation *,
                                const struct ir_expr *x, bool result, bool splits);
 
-/* " (in NAME)", or "" if the part is in no macro, or `text` is that name. */
+/* " (in OK(2), in SAFE)", without a macro whose call is the part's `text`; or "". */
 const char *deciding_place(struct arena *, const struct deciding_part *, const char *text);
 
 #endif

@@ -20,7 +20,8 @@ const char *reason_part(struct arena *arena, const struct evaluation *e,
                         const struct deciding_part *part) {
   struct ir_expr rebuilt = *part->x;
   rebuilt.is_argument = true;
-  const bool is_compound = deciding_is_connective(part->x) && !part->x->is_form;
+  const bool is_compound =
+      (deciding_is_connective(part->x) || ir_is_unchanged(part->x)) && !part->x->is_form;
   const char *text = reason_text(arena, e, is_compound ? &rebuilt : part->x);
   return arena_printf(arena, "%s is %s%s", source_bare(arena, text),
                       part->result ? "true" : "false", deciding_place(arena, part, text));

@@ -301,6 +301,15 @@ static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
     return;
   }
   e = ir_as_written(e);
+  if (w->model != NULL && ir_is_unchanged(e)) {
+    put(w, "unchanged(");
+    const struct ir_expr *first = e;
+    while (!first->is_unchanged)
+      first = first->a;
+    put_expr(w, first->a, -1);
+    put(w, first == e ? ")" : ", …)");
+    return;
+  }
   if (w->model != NULL && e->term != IR_NO_TERM) {
     put_term(w, e);
     return;

@@ -72,8 +72,8 @@ def check_the_man_page_is_divided_by_command(t):
 
 def check_the_long_help_begins_with_the_commands_own_options(t):
     for command, own in [("mutate", "verbose mutant skip baseline write-baseline output"),
-                         ("sim", "steps from interactive chart svg html"),
-                         ("trail", "full messages process variable chart svg html"),
+                         ("sim", "steps from interactive chart table svg html"),
+                         ("trail", "full messages process variable chart table svg html"),
                          ("info", "backward code"),
                          ("graph", "depth around format output"),
                          ("automaton", "format degeneralise negate"),

@@ -183,7 +183,7 @@ def check_values_after_handshakes_and_new_processes(t):
     sender = "active proctype p() { r!300,3 }\n"
     for text, values in [
             (sender + "active proctype q() { atomic { r?x,z; assert(x == 4) } }", "x = 44"),
-            (sender + "active proctype q() { atomic { r?x,z; assert(z == 0 && x == 44) } }", "z = 1, x = 44"),
+            (sender + "active proctype q() { atomic { r?x,z; assert(z == 0 || x != 44) } }", "z = 1, x = 44"),
             ("active proctype p() { atomic { r!x + 5,1; w = 7; assert(w == 0) } }\nactive proctype q() { int y; r?y,1; y == 9 }", "w = 7"),
             ("active proctype p() { int a[4]; atomic { r?x,_; a[x] = 1 } }\nactive proctype q() { r!9,0 }", "the index x is 9"),
             ("init { atomic { w = run s(); x = 5; assert(x < w) } }", "x = 5, w = 1"),
@@ -233,13 +233,51 @@ active proctype P() { WAITS; c!7; c!7; one!1; records!u; u.f[1] = 4; %s }
 """
 
 
+PARTS = '''mtype = { req, ack }; byte a[4], b[4], x, y; bool go; chan c = [2] of { mtype, byte };
+#define Small (x < 10 && y < 10)
+#define Same(i, j) (a[i] == 0 || a[j] == 0 || a[i] == a[j] || (b[i] > 3 && b[j] > 3) || x + y == 77)
+#define Agree (Same(0, 1) && Same(0, 2))
+#define Inv (Small && Agree)
+#define Loose a[0] == 1 || y == 1
+let ok(i) = a[i] < 5 && b[i] < 1;
+active proctype P() { byte v; c!req, 2; a[0] = 1; c!ack, 3; c?req, v; a[2] = v; b[1] = 1; go = true; %s }
+'''
+
+
+def check_the_false_part_is_named(t):
+    same = "Same(0, 2) is false (in Agree): a[0] = 1, a[2] = 2, b[0] = 0, b[2] = 0, x = 0, y = 0"
+    for last, options, values in [
+            ("assert(Inv)", [], same), ("skip", ["--ltl", "[] Inv"], same),
+            ("assert(Small && !Loose)", [], "a[0] = 1; y == 1 is false: y = 0"),
+            ("assert(x < 1 && forall (i : 0 .. 3) { ok(i) })", [],
+             "forall (i : 0 .. 3) { ok(i) } is false: forall fails for i = 1: ok(1) is false; b[1] < 1 is false: b[1] = 1"),
+            ("assert(a[0] + a[1] + a[2] + a[3] + b[0] + b[1] + b[2] + b[3] + x == 0)", [],
+             "a[0] = 1, a[1] = 0, a[2] = 2, a[3] = 0, b[0] = 0, b[1] = 1, b[2] = 0, b[3] = 0, …"),
+            ("skip", ["--invariant", "go -> x == 0 && a[2] < 2"], "go = 1; a[2] < 2 is false: a[2] = 2"),
+            ("skip", ["--invariant", "(go -> x : a[2]) < 2"], "go = 0, a[2] = 2"),
+            ("skip", ["--ltl", "[] (x < 1) && [] (b[1] == 0)"], "b[1] == 0 is false: b[1] = 1"),
+            ("skip", ["--ltl", "[] (unchanged(a, b) || x > 0 && y == 0)"],
+             "unchanged(a[0], …) is false: a[0] = 1, old(a[0]) = 0; x > 0 is false: x = 0")]:
+        t.file("m.pml", PARTS % last)
+        assert t.check("m.pml", *options, status=1)["error"]["values"] == values, (last, options)
+
+
+def check_a_long_assertion_keeps_its_macros(t):
+    t.file("m.pml", PARTS % "assert(Inv)")
+    answer = t.check("m.pml", status=1)
+    assert answer["error"]["message"] == "assertion: Inv (m.pml:8)"
+    sent = {w["name"]: w["sent"]["statement"] for w in answer["writers"] if "sent" in w}
+    assert sent == {"a[2]": "c!req, 2"}
+
+
 def check_a_shown_value_is_that_of_its_text(t):
     def where(name, text, *options):
         return re.search(r"\n +where (.*)", t.run("check", t.file(name, text), *options, status=1).stdout)[1]
 
     for condition, values in [
             ("full(c)", "full(c) = 0, len(c) = 2"), ("nfull(one)", "nfull(one) = 0, len(one) = 1"),
-            ("nempty(c) && empty(c)", "nempty(c) = 1, len(c) = 2, empty(c) = 0"),
+            ("nempty(c) && empty(c)", "empty(c) = 0, len(c) = 2"),
+            ("nempty(c) && nempty(c) && x == 0 || empty(c)", "x == 0 is false: x = 3; empty(c) = 0, len(c) = 2"),
             ("NEXT == 0", "Q[0]:_pid = 0"),
             ("!Q@L", "Q@L = 1"), ("!WAITS", "Q@L = 1"), ("RANK == (x)", "get_priority(0) = 1, x = 3")]:
         assert where("m.pml", TERMS % f"assert({condition})") == values, condition

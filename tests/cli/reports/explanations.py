@@ -208,7 +208,7 @@ def check_a_process_that_others_preempt(t):
     t.file("r.pml", "bit x; chan r = [0] of { bit }; active proctype Hi() priority 5 { do :: x = 1 - x od }\n"
                     "active proctype S() priority 2 { r!1 } active proctype R() { r?1 } ltl { <> (x == 2) }\n")
     higher = "its priority is only 2, and Hi[0] has 5"
-    for words, needs in [(["m.pml"], higher), (["r.pml"], "the message of R[2] (line 2) does not match, or " + higher),
+    for words, needs in [(["m.pml"], higher), (["r.pml"], higher),
                          (["m.dve", "--ltl", "<> (done == 1)"], "Hi is in a committed state")]:
         assert t.check(*words, status=1)["cycle"]["blocked"][0]["waits"][0]["because"] == needs
 

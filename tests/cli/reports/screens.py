@@ -25,7 +25,7 @@ VERDICT = re.compile(r"(verified|violated|inconclusive): ")
 def copy_models(t):
     source = Path(t.source)
     (t.folder / "models").symlink_to(source.resolve() / "models")
-    for pattern in ("models/*.pml", "models/*.dve", "models/*.pnml", "tests/screens/*.pml",
+    for pattern in ("models/*.pml", "models/*.dve", "models/*.pnml", "tests/screens/*.pml", "tests/protocols/*.pml",
                     "tests/faults/inputs/chain-*.pml", "tests/faults/inputs/select-starves-*.pml"):
         for model in source.glob(pattern):
             shutil.copy(model, t.folder)
