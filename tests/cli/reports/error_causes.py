@@ -248,7 +248,7 @@ def check_the_false_part_is_named(t):
     same = "Same(0, 2) is false (in Agree): a[0] = 1, a[2] = 2, b[0] = 0, b[2] = 0, x = 0, y = 0"
     for last, options, values in [
             ("assert(Inv)", [], same), ("skip", ["--ltl", "[] Inv"], same),
-            ("assert(Small && !Loose)", [], "a[0] = 1; y == 1 is false: y = 0"),
+            ("assert(Small && !Loose)", [], "!a[0] == 1 is false: a[0] = 1; y == 1 is false: y = 0"),
             ("assert(x < 1 && forall (i : 0 .. 3) { ok(i) })", [],
              "forall (i : 0 .. 3) { ok(i) } is false: forall fails for i = 1: ok(1) is false; b[1] < 1 is false: b[1] = 1"),
             ("assert(a[0] + a[1] + a[2] + a[3] + b[0] + b[1] + b[2] + b[3] + x == 0)", [],
