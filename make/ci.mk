@@ -44,7 +44,7 @@ lint-base: lint
 # clang, so that both compilers see the code every time. Fuzzing takes the same build.
 # Most tests start many short processes. Without -no-pie, each first relocates the sanitizers' tables.
 configure-sanitize build-sanitize/build.ninja: setup
-	@CC=clang scripts/configure build-sanitize --werror -Dfuzz=true -Doptimization=1 $(LINE_NUMBERS) -Db_ndebug=false \
+	@CC=clang-22 scripts/configure build-sanitize --werror -Dfuzz=true -Doptimization=1 $(LINE_NUMBERS) -Db_ndebug=false \
 	  -Db_sanitize=address,undefined -Db_lundef=false -Dc_link_args=-no-pie
 
 compile-sanitize: configure-sanitize

@@ -25,6 +25,7 @@ from pathlib import Path
 
 from changes import changed_lines, git
 
+TIDY = "clang-tidy-22"
 JOBS = os.cpu_count() or 1
 # The analyzer chases pointers through a large heap, which is faster in huge pages.
 HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}
@@ -56,7 +57,7 @@ def check_cppcheck(root, build, everything=False):
     cache.mkdir(exist_ok=True)
     command = ["cppcheck", "--quiet", "--std=c11", "--language=c", "--inline-suppr", "--error-exitcode=1",
                "--enable=warning,performance,portability", f"--cppcheck-build-dir={cache}",
-               f"-j{JOBS}", "-D_GNU_SOURCE", "-D_Noreturn=__attribute__((noreturn))", "-I", "src"]
+               f"-j{JOBS}", "-D_GNU_SOURCE", "-Dthread_local=_Thread_local", "-I", "src"]
     command += [f"--suppress={name}" for name in CPPCHECK_LEAVES] + [str(file.relative_to(root)) for file in files]
     return subprocess.run(command, cwd=root).returncode if files else 0
 
@@ -157,7 +158,7 @@ def only_old_lines(output, scope):
 def check_tidy(root, build, everything=False):
     root, build = root.resolve(), build.resolve()
     shared = hashlib.sha256((root / ".clang-tidy").read_bytes())
-    shared.update(subprocess.run(["clang-tidy", "--version"], capture_output=True).stdout)
+    shared.update(subprocess.run([TIDY, "--version"], capture_output=True).stdout)
     clean = clean_marks()
     commands = json.loads((build / "compile_commands.json").read_text())
     compiled = {(Path(c["directory"]) / c["file"]).resolve(): c["command"] for c in commands}
@@ -175,8 +176,8 @@ def check_tidy(root, build, everything=False):
         if mark.exists():
             return True
         only = ["--line-filter=" + json.dumps(scope[file])] if scope[file] else []
-        flags = [] if file in compiled else ["--", "-D_GNU_SOURCE", "-Iinclude", "-Isrc"]
-        run = subprocess.run(["clang-tidy", "-p", str(build), "--quiet", "--warnings-as-errors=*",
+        flags = [] if file in compiled else ["--", "-std=gnu23", "-D_GNU_SOURCE", "-Iinclude", "-Isrc"]
+        run = subprocess.run([TIDY, "-p", str(build), "--quiet", "--warnings-as-errors=*",
                               "--extra-arg=-Wno-unknown-warning-option", "--header-filter=(src|tests|bench)/",
                               *checks, *only, str(file), *flags],
                              cwd=root, env={**HUGE_PAGES, **os.environ}, capture_output=True, text=True)
@@ -200,8 +201,8 @@ def check_tidy(root, build, everything=False):
     return 1 if failed else 0
 
 
-CHECKS = {"format": ("clang-format", check_format), "tidy": ("clang-tidy", check_tidy),
-          "tidy-all": ("clang-tidy", lambda root, build: check_tidy(root, build, everything=True)),
+CHECKS = {"format": ("clang-format", check_format), "tidy": (TIDY, check_tidy),
+          "tidy-all": (TIDY, lambda root, build: check_tidy(root, build, everything=True)),
           "cppcheck": ("cppcheck", check_cppcheck),
           "cppcheck-all": ("cppcheck", lambda root, build: check_cppcheck(root, build, everything=True))}
 

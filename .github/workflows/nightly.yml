@@ -30,7 +30,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

@@ -23,7 +23,7 @@ struct chunk {
   struct chunk *next;
   size_t bytes;  /* header included */
   bool is_alone; /* holds exactly one block */
-  _Alignas(16) char data[];
+  alignas(16) char data[];
 };
 
 struct cleanup {
@@ -121,7 +121,7 @@ const struct source **arena_sources(struct arena *arena) {
   return &arena->sources;
 }
 
-_Noreturn void arena_fail(struct arena *arena) {
+[[noreturn]] void arena_fail(struct arena *arena) {
   while (arena->guard == NULL && arena->fallback == NULL && arena->outer != NULL)
     arena = arena->outer;
   jmp_buf *at = arena->guard != NULL ? arena->guard : arena->fallback;

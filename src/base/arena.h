@@ -31,7 +31,7 @@ jmp_buf *arena_guard(struct arena *, jmp_buf *);
  * the previous one. */
 jmp_buf *arena_guard_fallback(struct arena *, jmp_buf *);
 /* Jumps to the guard of this arena or, if it has none, of the nearest enclosing one. */
-_Noreturn void arena_fail(struct arena *);
+[[noreturn]] void arena_fail(struct arena *);
 /* Jumps to the guard if the current phase must end (phase.h). Allocation does so too; call this
  * in long loops that do not allocate. */
 void arena_poll(struct arena *);

@@ -3,7 +3,6 @@
 #ifndef CAIRN_BASE_ASCII_H
 #define CAIRN_BASE_ASCII_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 static inline bool ascii_is_digit(char c) {

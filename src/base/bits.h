@@ -2,7 +2,6 @@
 #ifndef CAIRN_BASE_BITS_H
 #define CAIRN_BASE_BITS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -6,7 +6,6 @@
 #ifndef CAIRN_BASE_CAPTURE_H
 #define CAIRN_BASE_CAPTURE_H
 
-#include <stdbool.h>
 #include <stdio.h>
 
 struct capture {

@@ -22,7 +22,7 @@ enum { WORK_SLOWDOWN = 10, READING_NANOSECONDS = 1000 };
 static _Atomic uint64_t spent; /* nanoseconds */
 static atomic_bool stop_requested;
 static atomic_int stop_signal;
-static _Thread_local const atomic_bool *own_stop;
+static thread_local const atomic_bool *own_stop;
 
 bool clock_counts_work(void) {
   return switches()->has_work_clock;

@@ -11,7 +11,6 @@
 #define CAIRN_BASE_CLOCK_H
 
 #include <stdatomic.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 /* Seconds since an arbitrary moment. */

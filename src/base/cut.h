@@ -4,7 +4,6 @@
 
 #include "base/arena.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* A graph given by callbacks. The arcs of state s are numbered from first(s) up to

@@ -6,7 +6,6 @@
 #ifndef CAIRN_BASE_DISK_H
 #define CAIRN_BASE_DISK_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -63,7 +63,7 @@ const char *const guard_message[GUARD_CRASHES] = {
                     "(SIGABRT)"};
 
 /* Handlers use this, so its TLS model must not allocate on first access. */
-static _Thread_local struct {
+static thread_local struct {
   struct guard *innermost;
   struct guard *lasting;            /* the innermost guard at the last poll */
   unsigned entered, entered_before; /* calls begun: now, and at the last poll */

@@ -9,7 +9,6 @@
 #ifndef CAIRN_BASE_GUARD_H
 #define CAIRN_BASE_GUARD_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum guard_crash {
@@ -62,7 +61,7 @@ void guard_fail_division(void);
  * returns in a child that the code has forked, and if no user code is in use. */
 void guard_end_process(void);
 /* That message and status. */
-_Noreturn void guard_end_without_verdict(void);
+[[noreturn]] void guard_end_without_verdict(void);
 /* Whether this thread runs user code: in a guarded call, or in the dynamic loader. */
 bool guard_is_inside(void);
 /* Brackets a call of the dynamic loader, which runs constructors or destructors. It holds a

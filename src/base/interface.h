@@ -9,7 +9,6 @@
 #ifndef CAIRN_BASE_INTERFACE_H
 #define CAIRN_BASE_INTERFACE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <string.h>
 

@@ -4,7 +4,7 @@
 #include "base/clock.h"
 #include "base/guard.h"
 
-static _Thread_local struct {
+static thread_local struct {
   bool is_active, is_cut;
   double grace_ends;
 } phase;

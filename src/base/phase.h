@@ -8,8 +8,6 @@
 #ifndef CAIRN_BASE_PHASE_H
 #define CAIRN_BASE_PHASE_H
 
-#include <stdbool.h>
-
 /* The phase is not cut in its first `grace` seconds. */
 void phase_begin(double grace);
 /* True if the phase must end now; it then stays true until phase_end(). Reads the clock. */

@@ -6,7 +6,6 @@
 #ifndef CAIRN_BASE_PROCESS_H
 #define CAIRN_BASE_PROCESS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <sys/resource.h>
 #include <sys/types.h>

@@ -6,8 +6,6 @@
 #ifndef CAIRN_BASE_STAGED_H
 #define CAIRN_BASE_STAGED_H
 
-#include <stdbool.h>
-
 struct staged {
   char *target;    /* with links resolved; NULL if nothing is staged */
   char *temporary; /* the name under which it is written */

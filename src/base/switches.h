@@ -3,7 +3,6 @@
 #ifndef CAIRN_BASE_SWITCHES_H
 #define CAIRN_BASE_SWITCHES_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct switches {

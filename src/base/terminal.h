@@ -8,7 +8,6 @@
 
 #include "base/system/system.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -3,7 +3,6 @@
 #define CAIRN_BASE_THREAD_H
 
 #include <pthread.h>
-#include <stdbool.h>
 #include <stddef.h>
 
 #define THREAD_STACK_SMALL                                                                     \

@@ -4,7 +4,6 @@
 
 #include "base/bits.h"
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>

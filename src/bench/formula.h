@@ -18,7 +18,6 @@
 #ifndef CAIRN_BENCH_FORMULA_H
 #define CAIRN_BENCH_FORMULA_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

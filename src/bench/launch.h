@@ -2,7 +2,6 @@
 #ifndef CAIRN_BENCH_LAUNCH_H
 #define CAIRN_BENCH_LAUNCH_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct launch {

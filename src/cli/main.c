@@ -87,7 +87,7 @@ static int finish(int status) {
   return status != 0 ? status : EXIT_INCONCLUSIVE;
 }
 
-static _Noreturn void run_with_mpi(const struct options *o) {
+[[noreturn]] static void run_with_mpi(const struct options *o) {
   struct mpi_launch launched;
   mpi_launch_begin(&launched, o, &mutant_hooks);
   if (!launched.spreads_checks)

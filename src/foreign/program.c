@@ -9,13 +9,16 @@
 
 #include "base/file.h"
 #include "base/include.h"
-#include "foreign/header.h"
 
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
+
+static const char header_text[] = {
+#embed "../../include/cairn/model.h" suffix(, 0)
+};
 
 struct program {
   struct budget *budget;
@@ -37,7 +40,7 @@ static bool write_header(const char *folder) {
   int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
   if (fd < 0)
     return false;
-  bool done = file_write(fd, foreign_header_text, strlen(foreign_header_text));
+  bool done = file_write(fd, header_text, strlen(header_text));
   return close(fd) == 0 && done;
 }
 
@@ -53,7 +56,7 @@ static void paste_header(struct text *text, const struct program_request *reques
     text_add(text, rest, (size_t)(d.begin - rest));
     for (; rest < d.end; rest++)
       line += *rest == '\n';
-    text_puts(text, foreign_header_text);
+    text_puts(text, header_text);
     users_put_line(text, request->path, line);
   }
   text_add(text, rest, request->length - (size_t)(rest - request->text));

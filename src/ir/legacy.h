@@ -11,8 +11,6 @@
 #ifndef CAIRN_IR_LEGACY_H
 #define CAIRN_IR_LEGACY_H
 
-#include <stdbool.h>
-
 /* Corrections of Promela's meaning; tests/compat/README.md lists the cases. */
 enum ir_revision {
   IR_REVISION_1 = 1,

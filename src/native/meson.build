@@ -1,19 +1,10 @@
-embedded = []
-foreach text : [['abi', '../ts/abi.h'], ['common', 'emit/common.inc'], ['plain', 'emit/plain.inc'],
-    ['machine', 'emit/machine.inc'], ['sequence', 'emit/sequence.inc'], ['join', 'emit/join.inc'],
-    ['d_step', 'emit/d_step.inc'], ['rendezvous', 'emit/rendezvous.inc']]
-  embedded += custom_target(text[0] + '_text', input: ['embed.py', text[1]], output: text[0] + '_text.c',
-    command: [python, '@INPUT0@', 'emit_' + text[0] + '_text', '@INPUT1@', '@OUTPUT@'])
-endforeach
-embedded += custom_target('users_prologue_text', input: ['embed.py', 'compile/users.inc'], output: 'users_prologue_text.c',
-  command: [python, '@INPUT0@', 'users_prologue', '@INPUT1@', '@OUTPUT@', 'native/compile/users.h'])
 # These run during the search. The interpreter reserves megabytes of stack in each call, and uses little of it.
 native_hot = static_library('native_hot', files('native.c', 'fragments.c', 'journal.c', 'untracked.c', 'untracked_chunks.c', 'untracked_names.c',
   'untracked_ranges.c', 'interpret/fixed.c',
   'interpret/instances.c', 'interpret/interpret.c', 'interpret/view.c'), include_directories: include,
   c_args: cc.get_supported_arguments('-fno-stack-clash-protection', '-fno-stack-check', '-fno-strict-aliasing'),
   dependencies: external, build_by_default: false)
-native_sources = [files('imports.c', 'pan_names.c', 'fragments_text.c', 'starts.c'), embedded]
+native_sources = [files('imports.c', 'pan_names.c', 'fragments_text.c', 'starts.c')]
 subdir('compile')
 subdir('emit')
 native_lib = static_library('native', native_sources, objects: native_hot.extract_all_objects(recursive: false),

@@ -7,7 +7,6 @@
 #ifndef CAIRN_OPTIONS_OPTIONS_H
 #define CAIRN_OPTIONS_OPTIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

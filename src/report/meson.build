@@ -1,5 +1,3 @@
-page_text = custom_target('page_text', input: ['../native/embed.py', 'result/page.html'], output: 'page_text.c',
-  command: [python, '@INPUT0@', 'page_text', '@INPUT1@', '@OUTPUT@', 'report/result/page.h'])
 report_lib = static_library('report', files(
   'format/chart.c', 'format/diagnostics.c', 'format/json.c', 'format/number.c',
   'format/outfile.c', 'format/table.c',
@@ -15,4 +13,4 @@ report_lib = static_library('report', files(
   'result/fairness.c', 'result/overview.c',
   'result/page.c', 'result/plan.c', 'result/progress.c', 'result/symmetry.c', 'result/unreached.c', 'result/unreached_text.c',
   'result/profile.c', 'result/properties.c', 'result/vacuous.c', 'result/verdict.c', 'result/weak_memory.c',
-), page_text, include_directories: include, c_args: traced, dependencies: external, override_options: cold)
+), include_directories: include, c_args: traced, dependencies: external, override_options: cold)

@@ -15,7 +15,6 @@
 #ifndef CAIRN_SEARCH_ENGINE_H
 #define CAIRN_SEARCH_ENGINE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct sink;

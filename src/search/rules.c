@@ -733,7 +733,7 @@ const struct rule rules[] = {
      false},
     {0}};
 
-_Static_assert(COUNT_OF(rules) <= RULES_MAX, "a bit for each");
+static_assert(COUNT_OF(rules) <= RULES_MAX, "a bit for each");
 
 /* ---- finding the broken rules ---- */
 

@@ -14,7 +14,6 @@
 #include "base/budget.h"
 #include "base/sink.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define AUTOMATON_DEAD  0u

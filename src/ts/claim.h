@@ -20,7 +20,6 @@
 
 #include "ts/ts.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -6,7 +6,6 @@
 #ifndef CAIRN_TS_REDUCTIONS_H
 #define CAIRN_TS_REDUCTIONS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* All but REDUCE_POR are compiled into the model (ir/opt/opt.h). Checkpoints hold the values.

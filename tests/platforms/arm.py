@@ -18,7 +18,8 @@ from steps import ROOT, Steps, need
 FOLDER = ROOT / "build-arm"
 TARGET = FOLDER / "root"
 GCC = "aarch64-linux-gnu-gcc"
-PACKAGES = """libc6 libc6-dev linux-libc-dev libgcc-s1 libstdc++6 libtcc-dev tcc libxxhash0 libxxhash-dev libgmp10
+CLANG = ["clang-22", "--target=aarch64-linux-gnu"]  # Debian's GCC for Arm is too old, except for models
+PACKAGES = """libgcc-12-dev libc6 libc6-dev linux-libc-dev libgcc-s1 libstdc++6 libtcc-dev tcc libxxhash0 libxxhash-dev libgmp10
     libgmp-dev libjansson4 libjansson-dev libpcre2-8-0 libpcre2-dev libzstd1 libzstd-dev libxml2 libxml2-dev libicu-dev
     ^libicu[0-9]+$ liblzma5 zlib1g""".split()
 MODELS = ["lock.pml", "lossy.pml", "mutex.pml", "mutex-wrong.dve", "peterson.dve", "philosophers.pnml", "order.pnml"]
@@ -59,12 +60,12 @@ def result(program, command):
 
 
 def main():
-    for program in GCC, "qemu-aarch64", "apt-get":
+    for program in GCC, CLANG[0], "qemu-aarch64", "apt-get":
         need(program)
     steps = Steps(["sh", "-ec"], cwd=ROOT)
     if not TARGET.exists():
         unpack(steps)
-    configure(steps, FOLDER, "linux", {"c": [GCC, f"--sysroot={TARGET}"], "ar": GCC + "-ar",
+    configure(steps, FOLDER, "linux", {"c": [*CLANG, f"--sysroot={TARGET}"], "ar": GCC + "-ar",
                                        "exe_wrapper": ["qemu-aarch64", "-L", str(TARGET)]},
               TARGET / "usr/lib/aarch64-linux-gnu", [])
     steps.require("ninja --quiet -C build-arm -k 0 cairn")

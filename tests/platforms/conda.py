@@ -39,7 +39,7 @@ def use(home: Path) -> int:
     steps = new_user(home)
     steps.run("micromamba create -p ~/lint -c conda-forge actionlint")
     steps.run("~/lint/bin/actionlint .github/workflows/*.yml ~/job.yml")
-    steps.run("shellcheck scripts/configure scripts/dist scripts/setup src/library/archive")
+    steps.run("shellcheck scripts/compiler scripts/configure scripts/dist scripts/setup src/library/archive")
     create = printed("install.md", "micromamba create")
     steps.run("make try", create, 2)
     steps.require(create)

@@ -37,6 +37,10 @@
 
 #include <cmocka.h>
 
+static const char abi_text[] = {
+#embed "../../src/ts/abi.h" suffix(, 0)
+};
+
 #define BY_TCC 1u
 #define BY_CC  2u
 
@@ -180,7 +184,7 @@ static void start(const struct world *world, struct trial *trial, const char *en
   *trial = (struct trial){0};
   reason_init(&trial->why, world->budget);
   text_init(&source, world->budget, BUDGET_CODE);
-  text_printf(&source, "#define CAIRN_GENERATED\n%s%s%s", emit_abi_text, model_text, end);
+  text_printf(&source, "#define CAIRN_GENERATED\n%s%s%s", abi_text, model_text, end);
   static const struct build_parts parts = {.obstacle = "it is only C text"};
   trial->build = build_open(&trial->ts, &source, &options, &parts, world->budget, &trial->why);
 }

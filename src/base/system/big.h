@@ -2,12 +2,11 @@
 #ifndef CAIRN_BASE_SYSTEM_BIG_H
 #define CAIRN_BASE_SYSTEM_BIG_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 typedef unsigned long big_word;
-_Static_assert(sizeof(big_word) == sizeof(uint64_t), "Cairn needs a 64-bit long");
+static_assert(sizeof(big_word) == sizeof(uint64_t), "Cairn needs a 64-bit long");
 
 /* Adds a number of m <= n words. False if the sum does not fit. */
 bool big_add(big_word *sum, size_t n, const big_word *term, size_t m);

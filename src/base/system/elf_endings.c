@@ -147,7 +147,7 @@ static int on_pthread_kill(pthread_t thread, int number) {
   return pthread_kill(thread, number);
 }
 
-static _Thread_local int64_t n_blocks;
+static thread_local int64_t n_blocks;
 
 int64_t object_heap_blocks(void) {
   return n_blocks;

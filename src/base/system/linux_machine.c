@@ -14,7 +14,6 @@
 #include <limits.h>
 #include <link.h>
 #include <sched.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/resource.h>
@@ -279,8 +278,8 @@ uint32_t machine_system_cpus(const char *root) {
   return (uint32_t)MIN_OF(affinity(), groups_allow(root, &group_cpus));
 }
 
-_Static_assert(sizeof(struct machine_binding) == sizeof(cpu_set_t),
-               "one is copied to the other");
+static_assert(sizeof(struct machine_binding) == sizeof(cpu_set_t),
+              "one is copied to the other");
 
 struct machine_binding machine_binding(void) {
   struct machine_binding binding = {{0}};

@@ -2,7 +2,6 @@
 #ifndef CAIRN_BASE_SYSTEM_OBJECT_H
 #define CAIRN_BASE_SYSTEM_OBJECT_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -139,7 +139,7 @@ static void await_output(void) {
   nanosleep(&FORWARDING_TIME, NULL);
 }
 
-static _Noreturn void abort_job(struct ranks *ranks, int status) {
+[[noreturn]] static void abort_job(struct ranks *ranks, int status) {
   alarm(ABORT_SECONDS);
   await_output();
   ranks->abort(ranks, status);
@@ -313,7 +313,7 @@ static void join_job(struct mpi_launch *l, struct ranks *ranks) {
                                         .context = l});
 }
 
-static _Noreturn void serve(struct mpi_launch *l, const struct child_hooks *hooks) {
+[[noreturn]] static void serve(struct mpi_launch *l, const struct child_hooks *hooks) {
   struct ranks *ranks = l->cluster.ranks;
   struct driver *d = l->spreads_checks ? NULL : driver_run(&l->request);
   if (l->spreads_checks ? !serve_checks(&l->cluster, hooks) : d == NULL) {

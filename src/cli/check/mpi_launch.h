@@ -26,7 +26,7 @@ void mpi_launch_begin(struct mpi_launch *, const struct options *, const struct 
 /* Releases the other ranks. Returns only if all ranks are alive. */
 void mpi_launch_dismiss(const struct mpi_launch *);
 /* Shuts MPI down and exits. */
-_Noreturn void launched_exit(const struct mpi_launch *, int status);
+[[noreturn]] void launched_exit(const struct mpi_launch *, int status);
 
 /* For a command without --mpi: warns if a launcher has started several processes. */
 void mpi_launch_warn(const struct options *);

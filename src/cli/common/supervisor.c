@@ -30,7 +30,7 @@ static void wake(int number) {
   (void)number;
 }
 
-static _Noreturn void die_by(int number) {
+[[noreturn]] static void die_by(int number) {
   sigset_t none;
   sigemptyset(&none);
   setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0}); /* it would replace the child's dump */
@@ -41,7 +41,7 @@ static _Noreturn void die_by(int number) {
 }
 
 /* Signals are blocked, except while it waits with the mask `waiting`. */
-static _Noreturn void supervise(pid_t child, sigset_t waiting) {
+[[noreturn]] static void supervise(pid_t child, sigset_t waiting) {
   clock_watch_signals();
   sigdelset(&waiting, SIGCHLD);
   while (!process_has_ended(child)) {

@@ -331,8 +331,8 @@ static json_t *verify(const struct workspace *w, const struct document *d, const
   return report;
 }
 
-static _Noreturn void be_child(struct workspace *w, const struct document *d, const char *claim,
-                               int to) {
+[[noreturn]] static void be_child(struct workspace *w, const struct document *d,
+                                  const char *claim, int to) {
   struct reporter reporter = {.rpc = {.in = -1, .out = to}, .last = clock_now()};
   close(w->rpc.in);
   close(w->rpc.out);

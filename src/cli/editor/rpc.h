@@ -6,7 +6,6 @@
 #include "base/capture.h"
 
 #include <jansson.h>
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 

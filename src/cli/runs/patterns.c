@@ -45,7 +45,8 @@ struct pattern {
 
 /* ---- matching ---- */
 
-static _Noreturn void fail_match(const struct pattern *p, const char *line, const char *why) {
+[[noreturn]] static void fail_match(const struct pattern *p, const char *line,
+                                    const char *why) {
   if (p->loaded->status == 0)
     loaded_fail(p->loaded, EXIT_INCONCLUSIVE,
                 "--%s '%.100s' cannot be matched against '%.60s': %s; simplify the expression",

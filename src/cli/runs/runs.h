@@ -114,7 +114,7 @@ const char *runs_output(struct runs *, struct runs_view *, struct ts_event);
 void runs_advance(struct runs_view *);
 
 /* Reports a run that the unreduced model does not confirm, and jumps to the guard. */
-_Noreturn void runs_fail_replay(struct runs *);
+[[noreturn]] void runs_fail_replay(struct runs *);
 
 void runs_append(struct event_list *, const struct search_trail *, struct arena *);
 

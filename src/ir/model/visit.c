@@ -73,7 +73,7 @@ void ir_visit_model(const struct ir_model *m, const struct ir_visitor *v) {
 }
 
 static void note_kind(void *kinds, struct ir_expr *x) {
-  _Static_assert(IR_EXPR_KINDS <= 64, "a set of kinds is one word");
+  static_assert(IR_EXPR_KINDS <= 64, "a set of kinds is one word");
   *(uint64_t *)kinds |= UINT64_C(1) << x->kind;
 }
 

@@ -156,7 +156,7 @@ struct network {
 /* ---- network.c ---- */
 
 /* Ends the analysis with an obstacle. The text must outlive the network. */
-_Noreturn void network_refuse(struct network *, const char *cause, struct span);
+[[noreturn]] void network_refuse(struct network *, const char *cause, struct span);
 /* True if the control graphs have the same size, so that one may be a copy of the other. */
 bool network_is_alike(const struct ir_process *, const struct ir_process *);
 /* A quick test that spares many models the analysis. */

@@ -11,9 +11,9 @@ struct cache_entry {
   struct values a, b, result;
 };
 
-_Static_assert(IR_CONST == 0, "a zeroed entry must be empty");
-_Static_assert(sizeof(struct values) == 2 * sizeof(int32_t) + VALUES_WORDS * sizeof(uint64_t),
-               "is_equal() would compare padding");
+static_assert(IR_CONST == 0, "a zeroed entry must be empty");
+static_assert(sizeof(struct values) == 2 * sizeof(int32_t) + VALUES_WORDS * sizeof(uint64_t),
+              "is_equal() would compare padding");
 
 struct result_cache {
   struct cache_entry at[1 << INDEX_BITS];

@@ -9,7 +9,6 @@
 #include "base/diag.h"
 #include "base/source.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The maximum length of an identifier, in bytes. */

@@ -21,7 +21,7 @@
   X(xmlStopParser)
 
 struct xml_library {
-#define XML_LIBRARY_MEMBER(name) __typeof__(name) *(name);
+#define XML_LIBRARY_MEMBER(name) typeof(name) *(name);
   XML_LIBRARY_FUNCTIONS(XML_LIBRARY_MEMBER)
 #undef XML_LIBRARY_MEMBER
 };

@@ -2,7 +2,6 @@
 #ifndef CAIRN_NATIVE_COMPILE_ARM_H
 #define CAIRN_NATIVE_COMPILE_ARM_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #ifdef __aarch64__

@@ -2,7 +2,6 @@
 #ifndef CAIRN_NATIVE_COMPILE_UNIT_H
 #define CAIRN_NATIVE_COMPILE_UNIT_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define UNIT_MAX_ARGUMENTS 256u

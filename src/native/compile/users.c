@@ -18,6 +18,10 @@
 #include <string.h>
 #include <time.h>
 
+const char users_prologue[] = {
+#embed "users.inc" suffix(, 0)
+};
+
 /* Control characters become '?': even escaped, a newline would split the compiler's messages.
  */
 void users_put_line(struct text *text, const char *path, uint32_t line) {

@@ -16,6 +16,31 @@
 
 #define COPY_WORDS 16 /* longer rows are copied with memcpy(), even under tcc */
 
+static const char abi_text[] = {
+#embed "../../ts/abi.h" suffix(, 0)
+};
+static const char common_text[] = {
+#embed "common.inc" suffix(, 0)
+};
+static const char plain_text[] = {
+#embed "plain.inc" suffix(, 0)
+};
+static const char machine_text[] = {
+#embed "machine.inc" suffix(, 0)
+};
+static const char sequence_text[] = {
+#embed "sequence.inc" suffix(, 0)
+};
+static const char d_step_text[] = {
+#embed "d_step.inc" suffix(, 0)
+};
+static const char join_text[] = {
+#embed "join.inc" suffix(, 0)
+};
+static const char rendezvous_text[] = {
+#embed "rendezvous.inc" suffix(, 0)
+};
+
 /* Prints a macro that copies a state of `stride` bytes word by word, if it is short. */
 static void print_copy_words(struct text *out, uint32_t stride) {
   if (stride / 8 > COPY_WORDS)
@@ -293,20 +318,20 @@ static void emit_measure(struct emit *e) {
 static void print_all(struct emit *e, struct text *out) {
   const struct ts_shape *shape = e->shape;
   text_puts(out, "#define CAIRN_GENERATED\n");
-  text_puts(out, emit_abi_text);
+  text_puts(out, abi_text);
   text_printf(out, "\n#define LENGTH %u\n#define STRIDE %u\n", shape->max_bytes,
               ts_stride(shape));
   print_copy_words(out, ts_stride(shape));
-  emit_runtime_text(out, emit_common_text, e->helpers);
+  emit_runtime_text(out, common_text, e->helpers);
   text_puts(out, "\n");
   if (e->has_frames)
     emit_machine_head(e, out);
-  emit_runtime_text(out, e->has_frames ? emit_machine_text : emit_plain_text, e->helpers);
+  emit_runtime_text(out, e->has_frames ? machine_text : plain_text, e->helpers);
   if (e->has_frames) {
-    emit_runtime_text(out, emit_sequence_text, e->helpers);
-    emit_runtime_text(out, emit_d_step_text, e->helpers);
-    emit_runtime_text(out, emit_join_text, e->helpers);
-    emit_runtime_text(out, emit_rendezvous_text, e->helpers);
+    emit_runtime_text(out, sequence_text, e->helpers);
+    emit_runtime_text(out, d_step_text, e->helpers);
+    emit_runtime_text(out, join_text, e->helpers);
+    emit_runtime_text(out, rendezvous_text, e->helpers);
   }
   text_puts(out, "\n");
   print_offsets(out, e->model);

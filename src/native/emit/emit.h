@@ -150,10 +150,6 @@ struct emit {
   uint32_t n_tables;
 };
 
-/* The texts of ts/abi.h and of the .inc files. */
-extern const char emit_abi_text[], emit_common_text[], emit_plain_text[], emit_machine_text[],
-    emit_sequence_text[], emit_d_step_text[], emit_join_text[], emit_rendezvous_text[];
-
 /* ---- runtime_text.c ---- */
 
 /* Appends an .inc text, omitting sections that `used` (enum emit_helper) does not need. */

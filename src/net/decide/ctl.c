@@ -53,7 +53,7 @@ static uint8_t *marking_at(const struct marking_graph *g, uint32_t i) {
   return g->marking + (size_t)i * g->fire->bytes;
 }
 
-_Noreturn static void fail_as_larger(struct marking_graph *g) {
+[[noreturn]] static void fail_as_larger(struct marking_graph *g) {
   g->why = "the graph of markings is larger than the search has counted";
   longjmp(g->failure, 1);
 }

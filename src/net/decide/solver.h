@@ -7,7 +7,6 @@
 #ifndef CAIRN_NET_DECIDE_SOLVER_H
 #define CAIRN_NET_DECIDE_SOLVER_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/types.h>
@@ -34,7 +33,7 @@ void solver_stop(struct solver *);
 void solver_close(struct solver *);
 
 /* In the child: ends it, for this reason. */
-_Noreturn void solver_fail(struct solver_session *, const char *why);
+[[noreturn]] void solver_fail(struct solver_session *, const char *why);
 /* In the child: executes SMT-LIB commands and returns their output, which is valid until the
  * next call. The child ends if they have an error. */
 const char *solver_run(struct solver_session *, const char *commands);

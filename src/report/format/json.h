@@ -7,7 +7,6 @@
 #ifndef CAIRN_REPORT_JSON_H
 #define CAIRN_REPORT_JSON_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 

@@ -9,7 +9,6 @@
 
 #include "base/staged.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 
 struct outfile {

@@ -2,8 +2,6 @@
 #ifndef CAIRN_REPORT_STYLE_H
 #define CAIRN_REPORT_STYLE_H
 
-#include <stdbool.h>
-
 #define STYLE_GOOD "\033[1;32m"
 #define STYLE_BAD  "\033[1;31m"
 #define STYLE_WARN "\033[1;33m"

@@ -13,6 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+static const unsigned char page_bytes[] = {
+#embed "page.html" suffix(, 0)
+};
+
 /* Escapes "<", so that nothing in the data can end the script element. */
 static void put_escaped(const char *text, size_t size, FILE *out) {
   for (size_t i = 0; i < size; i++)
@@ -144,7 +148,7 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
 
 void page_write(const struct page *page, struct arena *arena, FILE *out) {
   static const char mark[] = "@DATA@";
-  const char *at = strstr(page_text, mark);
+  const char *page_text = (const char *)page_bytes, *at = strstr(page_text, mark);
   struct capture data;
   if (capture_open(&data))
     write_data(page, arena, data.out);

@@ -15,8 +15,6 @@
 /* A model's source is left out if it has more bytes than this. */
 #define PAGE_MAX_SOURCE (UINT32_C(200) << 10)
 
-extern const char page_text[]; /* page.html */
-
 struct page {
   const struct outcome *outcome; /* must have a run */
   const struct source *source;   /* may be NULL */

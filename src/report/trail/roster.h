@@ -4,7 +4,6 @@
 #ifndef CAIRN_REPORT_TRAIL_ROSTER_H
 #define CAIRN_REPORT_TRAIL_ROSTER_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum { ROSTER_RANGES = 6 }; /* that are spelt out; the processes after them are only counted */

@@ -12,7 +12,6 @@
 #include "base/sink.h"
 
 #include <assert.h>
-#include <stdbool.h>
 #include <stdint.h>
 
 struct parents_far { /* a successor index that does not fit in a byte */

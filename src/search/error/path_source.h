@@ -11,8 +11,6 @@
 
 #include "ts/ts.h"
 
-#include <stdbool.h>
-
 struct search;
 
 enum path_source_kind {

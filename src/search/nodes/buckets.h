@@ -11,8 +11,6 @@
 #include "base/budget.h"
 #include "base/sink.h"
 
-#include <stdbool.h>
-
 enum { BUCKETS = 64 }; /* for keys around 0; others share the first and the last bucket */
 
 struct bucket_link {

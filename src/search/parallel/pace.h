@@ -7,7 +7,6 @@
 #ifndef CAIRN_SEARCH_PARALLEL_PACE_H
 #define CAIRN_SEARCH_PARALLEL_PACE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 /* The usual search_parallel_options.patience, a few hundredths of a second. */

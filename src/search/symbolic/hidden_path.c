@@ -63,7 +63,7 @@ static struct stepper_path *outer(struct hidden_path *p) {
   return follower_outer(&p->follower);
 }
 
-static _Noreturn void abandon(struct hidden_path *p, enum stepper_end end) {
+[[noreturn]] static void abandon(struct hidden_path *p, enum stepper_end end) {
   p->end = end;
   longjmp(p->abandon, 1);
 }

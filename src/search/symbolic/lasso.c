@@ -48,7 +48,7 @@ static bool is_in(const struct walk *w, const dd *set) {
   return set_contains(w->pairs->graph->d, set[w->at], w->state);
 }
 
-static _Noreturn void complain(const struct walk *w) {
+[[noreturn]] static void complain(const struct walk *w) {
   w->pairs->graph->complaint = "the compiled model does not follow a counterexample";
   dd_leave(w->pairs->graph->d, DD_CANCELLED);
 }

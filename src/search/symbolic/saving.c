@@ -28,7 +28,7 @@ static uint64_t words_before_archive(uint32_t n_levels, uint64_t rule_words) {
   return sizeof(struct snapshot_head) / sizeof(uint32_t) + (uint64_t)n_levels + rule_words;
 }
 
-_Static_assert((int)SYMBOLIC_SNAPSHOTS == (int)ORDER_KINDS, "each exact racer has a snapshot");
+static_assert((int)SYMBOLIC_SNAPSHOTS == (int)ORDER_KINDS, "each exact racer has a snapshot");
 
 static struct record_blob *blob_of(const struct racer *x) {
   assert(!racer_is_coarse(x));

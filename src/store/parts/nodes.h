@@ -11,7 +11,6 @@
 #include "base/budget.h"
 #include "base/prefetch.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define NODES_NONE UINT32_MAX

@@ -15,7 +15,6 @@
 #include "base/sink.h"
 
 #include <assert.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

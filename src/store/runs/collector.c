@@ -19,8 +19,7 @@ enum {
   AHEAD = 16 /* items between a prefetch and its use */
 };
 
-_Static_assert(COLLECTOR_MAX_BYTES / ALIGNMENT < 1 << (32 - TAG_BITS),
-               "a position fits a slot");
+static_assert(COLLECTOR_MAX_BYTES / ALIGNMENT < 1 << (32 - TAG_BITS), "a position fits a slot");
 
 struct candidate {
   struct store_link link;

@@ -2,7 +2,6 @@
 #ifndef CAIRN_STORE_VALUES_LINE_H
 #define CAIRN_STORE_VALUES_LINE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

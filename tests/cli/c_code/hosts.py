@@ -65,8 +65,8 @@ def check_system_compiler(t):
 
 @large
 def check_clang(t):
-    t.need("clang")
-    t.environment["CC"] = "clang"
+    t.need("clang-22")
+    t.environment["CC"] = "clang-22"
     arithmetic(t, "cc")
 
 

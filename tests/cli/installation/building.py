@@ -76,6 +76,14 @@ def check_make_try_names_the_command(t):
         assert "usage" in System(t).run(f"scripts/setup {wrong}", 2)
 
 
+def check_an_old_compiler_gives_way_to_clang(t):
+    meson = 'mkdir -p build; echo "built by $CC"'
+    assert "built by cc\n" in System(t, meson=meson).run("make")
+    assert "built by clang-22\n" in System(t, "C23", meson=meson, clang_22="cat").run("make")
+    assert "apt-get install clang-22\n" in System(t, "C23", apt_get="").run("make try", 2)
+    System(t, "C23", clang_22="cat").run("CC=cc scripts/compiler", 1)
+
+
 def check_the_compiler_decides_between_conda_and_apt(t):
     system = System(t, "gmp|libtcc", apt_get='echo "ran $*"', id="echo 0")
     shown = system.run('CONDA_PREFIX="${PATH%/bin}" scripts/setup build', 1)

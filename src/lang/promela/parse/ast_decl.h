@@ -5,7 +5,6 @@
 
 #include "base/source.h"
 
-#include <stdbool.h>
 #include <stdint.h>
 
 struct promela_expr;

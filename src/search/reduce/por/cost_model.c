@@ -273,7 +273,7 @@ static const struct record_field fields[] = {
 };
 #undef FIELD
 
-_Static_assert(POR_STRATEGIES == 3, "checkpoints hold three strategies, and 3 in `by`");
+static_assert(POR_STRATEGIES == 3, "checkpoints hold three strategies, and 3 in `by`");
 
 void cost_model_serialize(struct cost_model *m, struct sink *sink) {
   for (uint32_t i = 0; i < POR_STRATEGIES; i++)
