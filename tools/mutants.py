@@ -115,7 +115,7 @@ def body_of(lines, function):
     """Range of the lines of a function's definition; all of the file for `*`."""
     if function == "*":
         return 0, len(lines)
-    begins = re.compile(r"^[A-Za-z_].*\b%s\(" % re.escape(function))
+    begins = re.compile(r"^[A-Za-z_\[].*\b%s\(" % re.escape(function))
     for i, line in enumerate(lines):
         if function not in line or not begins.match(line):
             continue
