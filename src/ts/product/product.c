@@ -281,7 +281,12 @@ static int32_t stutter_steps(const struct expansion *s, struct ts_event *cursor,
       *cursor = (struct ts_event){action, 0};
     return TS_MORE;
   }
-  if (find_rest(s, &rest) == TS_STOPPED)
+  /* The event that find_rest() tries is not taken, so it must not enter the trace. */
+  struct ts_trace *const trace = s->out->trace;
+  s->out->trace = NULL;
+  const int32_t status = find_rest(s, &rest);
+  s->out->trace = trace;
+  if (status == TS_STOPPED)
     return TS_STOPPED;
   const uint32_t from = enabled_from(s, cursor->action == action ? cursor->choice : 0);
   if (rest == MUST_MOVE || from == s->n_edges)
