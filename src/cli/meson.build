@@ -37,6 +37,7 @@ cli_lib = static_library('cli', installed_only, topics, files(
   'help/combinations.c', 'help/completion.c', 'help/groups.c', 'help/help.c', 'help/man_page.c', 'help/manual.c',
   'info/info.c',
   'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',
+  'trail/columns.c', 'trail/expression.c',
   'trail/display.c', 'trail/follow.c', 'trail/follow_print.c', 'trail/open_trail.c', 'trail/trail.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external + [pcre2],
   override_options: cold)

@@ -274,6 +274,10 @@ const struct ts_stepper *ir_stepper(const struct ir_model *, const struct ir_act
 void ir_explain(const struct ir_model *, const struct ir_actions *, const struct ts_stepper *,
                 struct ts_shape *);
 
+/* After ir_explain(): evaluates an expression that need not be part of the model, outside any
+ * process. False if that is a model error, or needs more than the state. */
+bool ir_query(const struct ts_shape *, const struct ir_expr *, const uint8_t *state, int32_t *);
+
 /* The statement of an edge on one line. */
 const char *ir_edge_text(struct arena *, const struct ir_model *, const struct ir_edge *);
 

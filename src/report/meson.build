@@ -2,7 +2,7 @@ report_lib = static_library('report', files(
   'format/chart.c', 'format/diagnostics.c', 'format/json.c', 'format/number.c',
   'format/outfile.c', 'format/table.c',
   'trail/bad_step.c', 'trail/cause.c', 'trail/cycle.c', 'trail/met_conditions.c', 'trail/met_premises.c',
-  'trail/propositions.c', 'trail/run_json.c', 'trail/sequence.c',
+  'trail/propositions.c', 'trail/run_json.c', 'trail/run_table.c', 'trail/sequence.c',
   'trail/sequence_svg.c', 'trail/sequence_text.c', 'trail/steps.c', 'trail/trailfile.c',
   'trail/steps_label.c', 'trail/details.c', 'trail/filter.c', 'trail/sequence_json.c', 'trail/waiters.c',
   'trail/claim_end.c', 'trail/roster.c', 'trail/statements.c', 'trail/why.c',

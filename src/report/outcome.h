@@ -14,6 +14,7 @@
 
 struct diag;
 struct plan_report;
+struct run_table;
 struct why;
 
 #include "base/capture.h"
@@ -213,7 +214,8 @@ struct outcome {
   const char *strategy;          /* the replacement strategy in use, or NULL */
   /* the system to replay the counterexample on; NULL if there is none */
   const struct ts *replayed;
-  struct ts_paths paths; /* the paths to which the trail's events refer; n is 0: none */
+  struct run_table *table; /* that of --table, or NULL */
+  struct ts_paths paths;   /* the paths to which the trail's events refer; n is 0: none */
   uint32_t n_removals;   /* removals of processes, which were put between the trail's events */
   struct budget *budget; /* pays for the replay */
   const struct diag *diag; /* diagnostics about the model, or NULL */

@@ -88,9 +88,12 @@ static void list_predecessors(struct sim *s) {
 
 /* ---- the prompt ---- */
 
-static void help(uint32_t n) {
+static void help(const struct sim *s) {
+  const uint32_t n = s->events.expand.batch.n;
   if (n > 0)
     printf("  1 to %-4u take that event\n", n);
+  if (s->table != NULL)
+    puts("  t         show the table of the whole run");
   puts("  s         show the whole state\n"
        "  l         list the events again\n"
        "  b         list the events that lead here, and from where\n"
@@ -124,12 +127,14 @@ static char *trim(char *line) {
 static bool show(struct sim *s, const char *word) {
   if (strcmp(word, "s") == 0)
     steps_state(&s->steps, sim_state(s, s->n - 1), true);
+  else if (strcmp(word, "t") == 0 && s->table != NULL)
+    sim_print_table(s);
   else if (strcmp(word, "l") == 0)
     list_events(s);
   else if (strcmp(word, "b") == 0)
     list_predecessors(s);
   else if (strcmp(word, "?") == 0)
-    help(s->events.expand.batch.n);
+    help(s);
   else
     return false;
   return true;
@@ -141,7 +146,7 @@ static enum user_choice prompt(struct sim *s, uint32_t *event) {
   while (!ferror(stdout)) {
     if (n > 0)
       printf("event 1 to %u, ", n);
-    printf("s state, u undo, q quit, ? help: ");
+    printf("%ss state, u undo, q quit, ? help: ", s->table != NULL ? "t table, " : "");
     fflush(stdout);
     if (!read_line(line, sizeof line)) {
       fputc('\n', stdout);

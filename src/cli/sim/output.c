@@ -1,5 +1,5 @@
-/* output.c - writes a finished run of `cairn sim` as a message sequence chart, a page or JSON,
- * by replaying its trail. */
+/* output.c - writes a finished run of `cairn sim` as a table, a message sequence chart, a page
+ * or JSON, by replaying its trail. */
 #include "cli/common/json_head.h"
 #include "cli/common/option_file.h"
 #include "cli/sim/sim.h"
@@ -117,20 +117,14 @@ static void sim_write_next(const struct sim *s, struct json *json) {
 
 /* ---- the run ---- */
 
-static struct search_trail trail_of(const struct sim *s) {
-  return (struct search_trail){
-      .initial = s->initial, .n_events = (uint32_t)s->n_events, .event = s->event};
-}
-
 static void write_json(void *context, FILE *out) {
   const struct sim *s = context;
-  static const char *const end[] = {[SIM_LIMIT] = "steps",
-                                    [SIM_VALID_END] = "end",
-                                    [SIM_DEADLOCK] = "deadlock",
-                                    [SIM_CLAIM_STUCK] = "claim-accepts-nothing",
-                                    [SIM_MODEL_ERROR] = "model-error",
-                                    [SIM_QUIT] = "quit"};
-  const struct search_trail trail = trail_of(s);
+  static const char *const end[] = {
+      [SIM_LIMIT] = "steps",       [SIM_VALID_END] = "end",
+      [SIM_DEADLOCK] = "deadlock", [SIM_CLAIM_STUCK] = "claim-accepts-nothing",
+      [SIM_STOPPED] = "stopped",   [SIM_MODEL_ERROR] = "model-error",
+      [SIM_QUIT] = "quit"};
+  const struct search_trail trail = sim_trail(s);
   struct json json;
   json_begin_with_head(&json, out, s->loaded.path);
   if (s->is_interactive)
@@ -149,12 +143,23 @@ static void write_json(void *context, FILE *out) {
   why_write_json(&s->why, &json);
   sim_write_next(s, &json);
   run_json_write(&json, "run", s->ts, &trail, RUN_JSON_WHOLE, s->loaded.budget);
+  run_table_write_json(s->table, s->ts, &trail, s->loaded.budget, &json);
   json_close_object(&json);
   json_end(&json);
 }
 
+/* The table of a random run is followed by its first error and its end. */
+static void print_random_table(struct sim *s) {
+  sim_print_table(s);
+  s->shows_steps = true;
+  if (*s->error != '\0')
+    printf("step %llu: %s\n", (unsigned long long)s->error_step, s->error);
+  if (s->end == SIM_VALID_END || s->end == SIM_DEADLOCK || s->end == SIM_CLAIM_STUCK)
+    sim_report_end(s);
+}
+
 static void draw(const struct sim *s, const struct sequence_pen *pen) {
-  const struct search_trail trail = trail_of(s);
+  const struct search_trail trail = sim_trail(s);
   sequence_draw(s->ts, &trail, s->loaded.budget, s->loaded.arena, pen);
 }
 
@@ -176,10 +181,12 @@ static bool hand_over(struct sim *s, bool (*show)(const struct display *)) {
                                     [SIM_DEADLOCK] = "deadlock: no event is enabled",
                                     [SIM_CLAIM_STUCK] =
                                         "the claim accepts no run that goes on from here",
+                                    [SIM_STOPPED] = "the run has stopped",
                                     [SIM_MODEL_ERROR] = "the run cannot go on",
                                     [SIM_QUIT] = "the run was ended"};
-  const struct search_error run = {
-      .kind = s->end == SIM_DEADLOCK ? SEARCH_DEADLOCK : SEARCH_NO_ERROR, .trail = trail_of(s)};
+  const struct search_error run = {.kind = s->end == SIM_DEADLOCK ? SEARCH_DEADLOCK
+                                                                  : SEARCH_NO_ERROR,
+                                   .trail = sim_trail(s)};
   const char *error = *s->error == '\0'
                           ? ""
                           : arena_printf(s->loaded.arena, "step %llu: %s; ",
@@ -193,26 +200,25 @@ static bool hand_over(struct sim *s, bool (*show)(const struct display *)) {
       .error = &run,
       .context = s->context,
       .has_error = s->has_error,
+      .table = s->table,
       .ending = arena_printf(s->loaded.arena, "%s%s%s", error, end[s->end], seed)});
 }
 
 bool sim_show(struct sim *s) {
   const struct option_value *v = s->o->value;
-  jmp_buf on_exhausted;
   if (s->show != NULL)
     return hand_over(s, s->show);
-  if (setjmp(on_exhausted) != 0)
-    return loaded_exhausted(&s->loaded);
-  arena_guard(s->loaded.arena, &on_exhausted);
+  if (s->table != NULL)
+    s->table->error_step = *s->error != '\0' ? s->error_step : 0;
+  if (s->table != NULL && !s->is_interactive && !v[OPTION_HTML].given)
+    print_random_table(s);
   if (v[OPTION_SEQUENCE].given) {
     const struct sequence_pen pen = sequence_text(stdout);
     draw(s, &pen);
   }
-  const bool ok = (!v[OPTION_SVG].given ||
-                   write_option_file(&s->loaded, OPTION_SVG, &outfile_chart, write_svg, s)) &&
-                  (!v[OPTION_JSON].given ||
-                   write_option_file(&s->loaded, OPTION_JSON, &outfile_json, write_json, s)) &&
-                  (!v[OPTION_HTML].given || hand_over(s, display_print));
-  arena_guard(s->loaded.arena, NULL);
-  return ok;
+  return (!v[OPTION_SVG].given ||
+          write_option_file(&s->loaded, OPTION_SVG, &outfile_chart, write_svg, s)) &&
+         (!v[OPTION_JSON].given ||
+          write_option_file(&s->loaded, OPTION_JSON, &outfile_json, write_json, s)) &&
+         (!v[OPTION_HTML].given || hand_over(s, display_print));
 }

@@ -1,8 +1,8 @@
 /* run.c - the steps of a run of `cairn sim`.
  *
  * An interactive run keeps its states on a stack, so that steps can be undone; a random run
- * keeps only the last one. Events are recorded only if the run has to be replayed for a chart
- * or JSON.
+ * keeps only the last one. Events are recorded only if the run has to be replayed for a table,
+ * a chart or JSON.
  */
 #include "cli/sim/sim.h"
 
@@ -133,11 +133,20 @@ static bool keep_event(struct sim *s, struct ts_event event) {
   return true;
 }
 
-static void show_step(struct sim *s, const struct ts_edge *edge, const uint8_t *after) {
+static void show_step(struct sim *s, const struct ts_edge *edge, const uint8_t *row,
+                      bool fails) {
   const uint64_t last = s->n - 1;
-  if (s->shows_steps)
+  if (s->shows_steps && s->table != NULL)
+    run_table_print_step(s->table, &s->steps,
+                         &(struct search_walk){.n = (uint32_t)s->n_steps + 1,
+                                               .edge = edge,
+                                               .state = row,
+                                               .length = edge->length,
+                                               .before = sim_state(s, last),
+                                               .before_length = s->entry[last].length});
+  else if (s->shows_steps)
     steps_step(&s->steps, s->n_steps + 1, edge, sim_state(s, last), s->entry[last].length,
-               after);
+               fails ? NULL : row);
   else if (s->is_quiet)
     steps_output(&s->steps, edge->event, sim_state(s, last), s->entry[last].length);
   record_fault(s, edge);
@@ -162,6 +171,11 @@ static bool follow_prefix(struct sim *s) {
   return true;
 }
 
+void sim_print_table(struct sim *s) {
+  const struct search_trail trail = sim_trail(s);
+  run_table_print(s->table, &s->steps, &trail, s->loaded.budget);
+}
+
 /* The initial state is the trail's, or else a random one. */
 bool sim_begin(struct sim *s) {
   const uint32_t n = s->ts->shape->n_initial;
@@ -173,7 +187,9 @@ bool sim_begin(struct sim *s) {
   const uint32_t length = ts_code(s->ts)->initial(s->ts, s->initial, row);
   if (!push_state(s, row, (struct sim_entry){length, TS_NONE}) || !follow_prefix(s))
     return false;
-  if (s->shows_steps) {
+  if (s->shows_steps && s->table != NULL) {
+    sim_print_table(s);
+  } else if (s->shows_steps) {
     printf("%*llu  %s\n", s->steps.number_width, (unsigned long long)s->n_steps,
            s->n_steps == 0 ? "initial state" : "state after this step of the trail");
     steps_state(&s->steps, sim_state(s, s->n - 1), false);
@@ -196,7 +212,7 @@ bool sim_take(struct sim *s, uint32_t i, bool *failed) {
   const uint32_t holder = sim_events_holder(&s->events, i);
   *failed = edge->kind == TS_MODEL_ERROR || (holder != TS_NONE && s->product != NULL);
   s->has_error |= edge->kind != TS_FINE;
-  show_step(s, edge, *failed ? NULL : row);
+  show_step(s, edge, row, *failed);
   if (!keep_event(s, edge->event))
     return false;
   if (edge->kind == TS_MODEL_ERROR)

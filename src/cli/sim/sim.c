@@ -5,6 +5,7 @@
 #include "cli/sim/sim.h"
 
 #include "cli/command.h"
+#include "cli/trail/columns.h"
 #include "driver/attempt/system.h"
 #include "driver/single_claim.h"
 
@@ -21,8 +22,40 @@
 /* Generated seeds are below this, so that they are easy to type. */
 #define SIM_SEEDS 1000000u
 
-/* Takes uniformly random steps until none is enabled, one is a run-time error or --steps is
- * reached. False if memory ran out. */
+static bool is_of_claim(const struct sim *s, uint32_t i) {
+  return s->product != NULL &&
+         s->events.expand.batch.edge[i].event.action == s->ts->shape->n_actions - 1;
+}
+
+/* Once the system has stopped, the claim may need further steps to find an error. They are not
+ * shown, and become part of the run only if it does. False if memory ran out. */
+static bool finish_claim(struct sim *s, uint64_t steps) {
+  const uint64_t n_steps = s->n_steps, n_events = s->n_events;
+  const bool shows_steps = s->shows_steps, had_error = s->has_error;
+  bool failed = false;
+  s->shows_steps = false;
+  while (!s->has_error && s->n_steps < steps) {
+    if (!sim_list(s))
+      return false;
+    const uint32_t n = s->events.expand.batch.n;
+    if (n == 0)
+      break;
+    if (!sim_take(s, (uint32_t)(bits_next_random(&s->random) % n), &failed))
+      return false;
+  }
+  s->shows_steps = shows_steps;
+  if (s->has_error == had_error) {
+    s->n_steps = n_steps;
+    s->n_events = n_events;
+  } else if (shows_steps) {
+    printf("step %llu: %s\n", (unsigned long long)s->error_step, s->error);
+  }
+  s->end = failed ? SIM_MODEL_ERROR : SIM_STOPPED;
+  return true;
+}
+
+/* Takes uniformly random steps until the system can take none, one is a run-time error or
+ * --steps is reached. False if memory ran out. */
 static bool run_random(struct sim *s) {
   const uint64_t steps = s->n_steps + s->o->value[OPTION_STEPS].number;
   bool failed = false;
@@ -35,8 +68,11 @@ static bool run_random(struct sim *s) {
       return true;
     }
     uint32_t i = (uint32_t)(bits_next_random(&s->random) % s->events.expand.batch.n);
+    const bool stops = is_of_claim(s, i);
     if (!sim_take(s, i, &failed))
       return false;
+    if (stops && !failed)
+      return finish_claim(s, steps);
   }
   return true;
 }
@@ -50,16 +86,17 @@ static uint64_t draw_seed(void) {
 }
 
 /* Decides what is printed. Nothing else may go to standard output if a file does (is_silent),
- * and the steps are recorded if a chart or JSON needs them afterwards. */
+ * and the steps are recorded if a table, a chart or JSON needs them afterwards. */
 static void prepare(struct sim *s) {
   const struct option_value *v = s->o->value;
   const bool charts = v[OPTION_SEQUENCE].given || v[OPTION_SVG].given || v[OPTION_HTML].given;
+  const bool replays = charts || v[OPTION_COLUMNS].given;
   s->is_silent = options_to_stdout(s->o, OPTION_JSON) || options_to_stdout(s->o, OPTION_SVG) ||
                  options_to_stdout(s->o, OPTION_HTML) || s->show != NULL;
   s->is_interactive = v[OPTION_INTERACTIVE].given && s->show == NULL;
   s->is_quiet = v[OPTION_QUIET].given;
-  s->shows_steps = s->is_interactive || (!s->is_silent && !s->is_quiet && !charts);
-  s->keeps_events = v[OPTION_JSON].given || charts || s->show != NULL;
+  s->shows_steps = s->is_interactive || (!s->is_silent && !s->is_quiet && !replays);
+  s->keeps_events = v[OPTION_JSON].given || replays || s->show != NULL;
   s->seed = s->is_interactive || v[OPTION_SEED].given ? v[OPTION_SEED].number : draw_seed();
 }
 
@@ -99,8 +136,8 @@ static bool open_system(struct sim *s) {
 
 /* Makes the run; sim_show() then writes its charts and JSON. False after a message. */
 static bool run(struct sim *s) {
-  prepare(s);
-  if (!open_system(s))
+  if (s->o->value[OPTION_COLUMNS].given &&
+      (s->table = columns_open(&s->loaded, s->o, s->ts)) == NULL)
     return false;
   if (!s->is_interactive && !s->o->value[OPTION_SEED].given && !s->is_silent)
     fprintf(s->shows_steps || s->o->value[OPTION_SEQUENCE].given ? stdout : stderr,
@@ -114,6 +151,20 @@ static bool run(struct sim *s) {
     return s->loaded.status == 0 &&
            loaded_fail(&s->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
   return sim_show(s);
+}
+
+/* The run and its reports allocate in the arena. */
+static bool run_guarded(struct sim *s) {
+  jmp_buf on_exhausted;
+  prepare(s);
+  if (!open_system(s))
+    return false;
+  if (setjmp(on_exhausted) != 0)
+    return loaded_exhausted(&s->loaded);
+  arena_guard_fallback(s->loaded.arena, &on_exhausted);
+  const bool fine = run(s);
+  arena_guard_fallback(s->loaded.arena, NULL);
+  return fine;
 }
 
 static void free_run(struct sim *s) {
@@ -134,6 +185,7 @@ static void free_run(struct sim *s) {
 static bool load(struct sim *s) {
   struct loaded *l = &s->loaded;
   uint32_t n = 0;
+  l->reads_later = s->o->value[OPTION_COLUMNS].given;
   l->how.backward = s->o->value[OPTION_INTERACTIVE].given;
   if (s->o->value[OPTION_FROM].given)
     return sim_open_from(s);
@@ -152,7 +204,7 @@ int command_sim_with(const struct options *o, bool (*show)(const struct display 
   struct sim s = {.o = o, .show = show, .context = context};
   bool ok = loaded_start(&s.loaded, o) && load(&s);
   if (ok) {
-    ok = run(&s);
+    ok = run_guarded(&s);
     free_run(&s);
   }
   open_trail_close(&s.trail);

@@ -6,18 +6,20 @@
 #include "cli/trail/open_trail.h"
 #include "driver/load/loader.h"
 
-#include "report/trail/steps.h"
+#include "report/trail/run_table.h"
 #include "report/trail/why.h"
 #include "ts/memory.h"
 
 #include <string.h>
 
-/* Why the run ended. SIM_CLAIM_STUCK: the product with the claim has no successor. */
+/* Why the run ended. SIM_CLAIM_STUCK: the product with the claim has no successor. SIM_STOPPED:
+ * only the claim still moves. */
 enum sim_end {
   SIM_LIMIT,
   SIM_VALID_END,
   SIM_DEADLOCK,
   SIM_CLAIM_STUCK,
+  SIM_STOPPED,
   SIM_MODEL_ERROR,
   SIM_QUIT
 };
@@ -35,6 +37,7 @@ struct sim {
   const struct ts *ts; /* the model, or its product with a claim */
   struct ts *product;  /* the latter, or NULL */
   struct steps steps;
+  struct run_table *table; /* that of --table, or NULL */
   struct sim_events events;
   struct open_trail trail;    /* the trail of --from; zero without that option */
   struct search_trail prefix; /* the part of it with which the run begins */
@@ -66,6 +69,12 @@ static inline uint8_t *sim_state(const struct sim *s, uint64_t i) {
   return s->states + i * s->events.expand.batch.stride;
 }
 
+/* The run so far, if keeps_events. */
+static inline struct search_trail sim_trail(const struct sim *s) {
+  return (struct search_trail){
+      .initial = s->initial, .n_events = (uint32_t)s->n_events, .event = s->event};
+}
+
 /* True if the options name a claim or a formula that is to run with the model. */
 static inline bool sim_has_claim(const struct options *o) {
   return o->value[OPTION_LTL].given ||
@@ -87,14 +96,17 @@ bool sim_list(struct sim *);
  * it. False if memory ran out. */
 bool sim_take(struct sim *, uint32_t i, bool *failed);
 
+/* Prints the run so far as a table. */
+void sim_print_table(struct sim *);
+
 /* For a state without events: sets `end` and reports it. */
 void sim_report_end(struct sim *);
 
 /* Lets the user choose each event (interactive.c). False if memory ran out. */
 bool sim_run_interactive(struct sim *);
 
-/* After the run, writes the charts and JSON that the options request (output.c). False after
- * an error, which has been reported. */
+/* After the run, writes the table, charts and JSON that the options request (output.c). The
+ * arena must be guarded. False after an error, which has been reported. */
 bool sim_show(struct sim *);
 
 #endif

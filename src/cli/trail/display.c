@@ -1,11 +1,12 @@
-/* display.c - displays a counterexample from a trail file: step by step, as a message sequence
- * chart, as JSON or as an HTML page.
+/* display.c - displays a counterexample from a trail file: step by step, as a table, as a
+ * message sequence chart, as JSON or as an HTML page.
  *
  * The printers are those of `cairn check`, and take an outcome, so one is made up for the run.
  */
 #include "cli/trail/display.h"
 
 #include "cli/common/option_file.h"
+#include "cli/trail/columns.h"
 
 #include "base/exit_status.h"
 #include "report/result/page.h"
@@ -34,13 +35,12 @@ static const char *origin_of(const struct printer *s) {
                                             : "saved by putrail()";
 }
 
-static void print_heading(const struct printer *s) {
+static void print_verdict(const struct printer *s) {
   const uint32_t n = s->run->error->trail.n_events;
   if (s->run->error->kind == SEARCH_NO_ERROR)
     printf("a run of %u step%s, %s\n", n, n == 1 ? "" : "s", origin_of(s));
   else
     outcome_print_verdict(&s->outcome, stdout, config_color(s->o, stdout));
-  fputc('\n', stdout);
 }
 
 /* Shows only what the model prints. */
@@ -54,6 +54,18 @@ static void replay_quietly(struct steps *steps, const struct search_trail *trail
       break;
   }
   search_walk_close(&walk);
+}
+
+/* The verdict follows the table, where the failing step is. */
+static void print_table(const struct printer *s, struct steps *steps) {
+  const struct search_error *error = s->run->error;
+  steps->filter = NULL;
+  steps->omits_last_fault = error->in_last_event;
+  run_table_print(s->outcome.table, steps, &error->trail, s->run->loaded->budget);
+  fputc('\n', stdout);
+  print_verdict(s);
+  steps->number_width = 0;
+  why_print_cause(s->outcome.why, steps);
 }
 
 static bool print_steps(struct printer *s) {
@@ -72,8 +84,11 @@ static bool print_steps(struct printer *s) {
   steps.grows = s->run->error->kind == SEARCH_UNBOUNDED;
   if (s->o->value[OPTION_QUIET].given) {
     replay_quietly(&steps, trail, budget);
+  } else if (s->outcome.table != NULL) {
+    print_table(s, &steps);
   } else {
-    print_heading(s);
+    print_verdict(s);
+    fputc('\n', stdout);
     steps_replay(&steps, trail, budget);
     why_print(s->outcome.why, &steps);
   }
@@ -82,7 +97,8 @@ static bool print_steps(struct printer *s) {
 }
 
 static bool print_chart(struct printer *s) {
-  print_heading(s);
+  print_verdict(s);
+  fputc('\n', stdout);
   struct sequence_pen pen = sequence_text(stdout);
   pen.filter = s->filter;
   page_mark_ending(&s->outcome, s->run->loaded->arena, &pen);
@@ -155,6 +171,19 @@ static bool read_filter(struct printer *s) {
   return refusal == NULL || loaded_fail(l, EXIT_INVALID, "%s", refusal);
 }
 
+/* Makes the table if --table asks for one. False after a message. */
+static bool read_columns(struct printer *s) {
+  if (!s->o->value[OPTION_COLUMNS].given)
+    return true;
+  struct run_table *table = s->outcome.table = columns_open(s->run->loaded, s->o, s->run->ts);
+  if (table == NULL)
+    return false;
+  table->filter = s->filter;
+  table->remarks = s->run->remarks;
+  table->grows = s->run->error->kind == SEARCH_UNBOUNDED;
+  return true;
+}
+
 static bool print_all(struct printer *s) {
   const bool json = s->o->value[OPTION_JSON].given, page = s->o->value[OPTION_HTML].given;
   const bool svg = s->o->value[OPTION_SVG].given;
@@ -167,7 +196,7 @@ static bool print_all(struct printer *s) {
                        s->run->trail, origin_of(s));
   if (s->o->value[OPTION_SEQUENCE].given)
     ok = print_chart(s);
-  else if (s->o->value[OPTION_QUIET].given ||
+  else if (s->o->value[OPTION_QUIET].given || (s->outcome.table != NULL && svg && !page) ||
            (!page && !svg && !options_to_stdout(s->o, OPTION_JSON)))
     ok = print_steps(s);
   if (ok && svg)
@@ -193,6 +222,7 @@ bool display_print(const struct display *run) {
                                 .evidence = GATE_REPLAYED,
                                 .trail_file = run->trail,
                                 .replayed = run->ts,
+                                .table = run->table,
                                 .budget = l->budget};
   outcome_judge(&s->outcome);
   if (setjmp(on_exhausted) != 0)
@@ -203,7 +233,7 @@ bool display_print(const struct display *run) {
     s->outcome.why = &s->why;
   const bool ok = run->ending != NULL
                       ? write_option_file(l, OPTION_HTML, &outfile_html, write_page, s)
-                      : read_filter(s) && print_all(s);
+                      : read_filter(s) && read_columns(s) && print_all(s);
   arena_guard(l->arena, NULL);
   return ok;
 }

@@ -20,6 +20,7 @@ struct display {
   bool has_error;      /* the simulation has met one */
   const char *purpose; /* what the trail is for, or NULL */
   struct remarks remarks;
+  struct run_table *table; /* of a simulation with --table; else NULL */
 };
 
 /* Of a simulation, it only writes the page. False after a failure, which has been printed. */

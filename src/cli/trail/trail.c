@@ -10,7 +10,9 @@ int command_trail_with(const struct options *o, bool (*show)(const struct displa
   const bool is_text = show == display_print && !o->value[OPTION_QUIET].given &&
                        !o->is_for_spin && !options_to_stdout(o, OPTION_JSON) &&
                        !options_to_stdout(o, OPTION_SVG) && !options_to_stdout(o, OPTION_HTML);
-  const bool ok = loaded_start(&loaded, o) &&
+  const bool is_started = loaded_start(&loaded, o);
+  loaded.reads_later = o->value[OPTION_COLUMNS].given;
+  const bool ok = is_started &&
                   (is_text ? open_trail_or_show : open_trail)(
                       &trail, &loaded, o->n_operands > 1 ? o->operand[1] : NULL) &&
                   show(&(struct display){.loaded = &loaded,

@@ -45,6 +45,7 @@ struct loaded {
   double parse_seconds, compile_seconds;
   bool ignores_deadline; /* neither --time nor a signal cuts the compilation short */
   bool is_brief;         /* as in struct native_options */
+  bool reads_later;      /* expressions will be parsed after loaded_compile() */
   bool is_silent;        /* failures are not printed */
   int status;            /* after a failure: the exit status */
   const char *why;       /* after a failure: the message */

@@ -457,7 +457,7 @@ bool loaded_compile(struct loaded *l, bool report_truncation) {
   arena_guard(l->arena, &at);
   if (!l->ignores_deadline)
     phase_begin(LOADED_GRACE);
-  if (l->language->finish != NULL)
+  if (l->language->finish != NULL && !l->reads_later)
     l->language->finish(l->model);
   if (l->monitor != NULL)
     ir_add_monitor(l->model, l->monitor);

@@ -83,12 +83,15 @@ static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
     diag_hint(diag, "give a formula with temporal operators to --ltl");
     return NULL;
   }
+  struct diag *const own = l->diag;
+  l->diag = diag;
   lower_mark_idle(tree, false);
   struct ir_expr *value = lower_expr(l, tree);
   lower_unhide(l, value);
   lower_resolve_c(l);
   lower_features(l);
   lower_check_pids(l);
+  l->diag = own;
   return diag_errors(diag) > errors ? NULL : value;
 }
 

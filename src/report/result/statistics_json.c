@@ -18,6 +18,7 @@
 #include "report/result/vacuous.h"
 #include "report/result/weak_memory.h"
 #include "report/trail/run_json.h"
+#include "report/trail/run_table.h"
 #include "report/trail/why.h"
 
 #include <math.h>
@@ -146,6 +147,7 @@ void outcome_write_run(const struct outcome *run, struct json *json, const char 
   write_reasons(json, run);
   run_json_write(json, "counterexample", run->replayed, &run->result->error.trail,
                  RUN_JSON_WHOLE, run->budget);
+  run_table_write_json(run->table, run->replayed, &run->result->error.trail, run->budget, json);
   json_close_object(json);
 }
 
