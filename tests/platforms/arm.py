@@ -19,7 +19,8 @@ FOLDER = ROOT / "build-arm"
 TARGET = FOLDER / "root"
 GCC = "aarch64-linux-gnu-gcc"
 CLANG = ["clang-22", "--target=aarch64-linux-gnu"]  # Debian's GCC for Arm is too old, except for models
-PACKAGES = """libgcc-12-dev libc6 libc6-dev linux-libc-dev libgcc-s1 libstdc++6 libtcc-dev tcc libxxhash0 libxxhash-dev libgmp10
+PACKAGES = """libgcc-12-dev
+    libc6 libc6-dev linux-libc-dev libgcc-s1 libstdc++6 libtcc-dev tcc libxxhash0 libxxhash-dev libgmp10
     libgmp-dev libjansson4 libjansson-dev libpcre2-8-0 libpcre2-dev libzstd1 libzstd-dev libxml2 libxml2-dev libicu-dev
     ^libicu[0-9]+$ liblzma5 zlib1g""".split()
 MODELS = ["lock.pml", "lossy.pml", "mutex.pml", "mutex-wrong.dve", "peterson.dve", "philosophers.pnml", "order.pnml"]

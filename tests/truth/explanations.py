@@ -120,11 +120,13 @@ def check_deadlock(machine, answer, report, r):
         elif statement[1] == "r":
             claim("rendezvous", check_rendezvous(machine, waiters, process, statement, because), because)
         elif "match" in because:
-            claim("mismatch", queue and not any(matches(statement[2], m.fields) for m in queue[:3 if statement[4] else 1])
-                  and (statement[4] or f"<{queue[0].fields[0]}, {queue[0].fields[1]}>" in because), because)
+            _, _, tag, _, is_random = statement
+            claim("mismatch", queue and not any(matches(tag, m.fields) for m in (queue if is_random else queue[:1])) and
+                  (is_random or f"<{queue[0].fields[0]}, {queue[0].fields[1]}>" in because), because)
         else:
             assert because == {0: "q is empty", 3: "q is full"}.get(len(queue)), because
-    for name, *sent in re.findall(rf"the (?:value of|first message in) (\S+) was sent in step (\d+) by {PLACE}", report):
+    senders = re.findall(rf"the (?:value of|first message in) (\S+) was sent in step (\d+) by {PLACE}", report)
+    for name, *sent in senders:
         origin = queue[0].sent if name == "q" else machine.writes[re.sub(r"\[\d\]", "", name)].sent
         claim("sender", origin == (int(sent[0]), sent[1], int(sent[2])), name)
 
