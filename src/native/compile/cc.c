@@ -46,8 +46,14 @@ static const char *const cc_flags[] = {
 #define CC_SHORT_TEXT ((size_t)128 << 10) /* bytes; longer ones are optimised less */
 
 /* User code computes the same on every processor. The sanitizer's checks of divisions call
- * users.inc. -Wp hides them from the compiler's driver, which would link a library for them. */
+ * users.inc. -Wp hides them from the compiler's driver, which would link a library for them.
+ * The habits of old C, which libtcc accepts, are errors in recent compilers despite -w. */
 static const char *const cc_user_flags[] = {"-fsigned-char",
+                                            "-Wno-implicit-function-declaration",
+                                            "-Wno-implicit-int",
+                                            "-Wno-int-conversion",
+                                            "-Wno-incompatible-pointer-types",
+                                            "-Wno-return-mismatch",
                                             "-ffp-contract=off",
                                             "-Wp,-fsanitize=integer-divide-by-zero",
                                             "-Wp,-fsanitize=signed-integer-overflow",

@@ -53,12 +53,22 @@ def check_a_library_keeps_its_own_names(t):
     assert t.run("check", "m.pml", "--allow-c", "-q", *link).stdout.endswith("(exact)\n")
 
 
+def check_every_compiler_takes_old_c(t):
+    t.need("cc")
+    t.file("m.pml", "c_decl { twice(n) { return 2 * n; } int nothing(void) { return; }\n"
+                    "  int first(void) { static int a[1] = {3}; char *p = a; long n = p; return *p + (n == 0); } }\n"
+                    "init { assert(c_expr { twice(first()) == 6 && isalpha('a') }) }")
+    for compiler in "tcc", "cc":
+        t.run("check", "m.pml", "--allow-c", "--compiler", compiler)
+
+
 @large
 def check_libraries_call_each_other_and_the_text(t):
     t.file("m.pml", "c_decl { int outer(void); int advance(void) { return 30; } }\n"
            "init { assert(c_expr { outer() == 133 && send(2) == 3 }) }")
     compile_c(t, "-w", "-shared", "-fPIC", "-o", "liba.so", t.file(
-        "a.c", "extern char **environ; int outer(void) { return send(2) + advance() + 100 * (environ != 0); }"))
+        "a.c", "extern char **environ; int send(int), advance(void);\n"
+        "int outer(void) { return send(2) + advance() + 100 * (environ != 0); }"))
     compile_c(t, "-w", "-shared", "-fPIC", "-o", "libb.so", t.file("b.c", "int send(int n) { return n + 1; }"))
     t.environment["LD_LIBRARY_PATH"] = str(t.folder)
     t.run("check", "m.pml", "--allow-c", "--link=-L.", "--link=-la", "--link=-lb")
