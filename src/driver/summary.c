@@ -344,6 +344,7 @@ void summary_make(struct summary *s, struct job *job, const struct job_sets *set
   if (s->shown == NULL)
     return;
   outcome->checkpoints = (struct outcome_checkpoints){c->written, c->bytes, c->seconds};
+  outcome->cuts = &job->tasks.cuts;
   outcome->profile = choose_profile(&job->tasks);
   outcome->could_reduce = could_reduce(job, s->shown);
   if (s->shown->variant->loaded->native != NULL) {

@@ -56,6 +56,8 @@ struct ir_model {
   bool end_needs_empty; /* a valid end needs empty channels */
   bool uses_priority;   /* only executable processes of the highest priority move */
   bool uses_last;
+  bool forbids_overflow; /* a value that does not fit is a model error */
+  struct span misfit;    /* the first constant that the front end has wrapped, if any */
   struct span priority_use, last_use,
       status_use;                   /* first uses; status_use is of enabled() or pc_value() */
   struct span first_fairness;       /* the first mark of fairness; no source if there is none */
@@ -154,6 +156,20 @@ void ir_add_acceptance(struct ir_model *, const char *description, struct span,
 /* Sets `assumes_fairness` in the claims whose verdict the marks of fairness can change. Call it
  * once their stutter invariance is known. */
 void ir_assume_fairness(struct ir_model *);
+
+/* ---- overflow ---- */
+
+/* Makes it a model error if arithmetic wraps in a statement, an assertion or an invariant, or
+ * if a variable or field gets a value that does not fit. Call it before ir_layout(). */
+void ir_forbid_overflow(struct ir_model *);
+/* For front ends: records a constant that has wrapped, which no run-time check can see. */
+static inline void ir_note_misfit(struct ir_model *m, struct span span) {
+  if (m->misfit.source == NULL)
+    m->misfit = span;
+}
+/* As ir_fold(), and records a result that has wrapped. */
+bool ir_fold_noting(struct ir_model *, struct span, enum ir_expr_kind, const int32_t operand[2],
+                    int32_t *value);
 
 /* ---- hidden variables ---- */
 

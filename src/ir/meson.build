@@ -13,7 +13,7 @@ ir_sources = [
   'explain/reason.c', 'explain/sentence.c',
   'layout/channels.c', 'layout/frames.c', 'layout/globals.c', 'layout/instance_constants.c',
   'layout/largest.c', 'layout/layout.c', 'layout/process_slots.c', 'layout/spawn_bounds.c', 'layout/spawn_walk.c',
-  'model/actions.c', 'model/atomic.c', 'model/expr_text.c', 'model/features.c', 'model/operators.c',
+  'model/actions.c', 'model/atomic.c', 'model/expr_text.c', 'model/features.c', 'model/operators.c', 'model/overflow.c',
   'model/atomic_loops.c', 'model/channel_kinds.c', 'model/fault_sites.c', 'model/fault_order.c',
   'model/hidden.c', 'model/invariants.c', 'model/monitor.c', 'model/priorities.c', 'model/shape_notes.c',
   'model/positions.c', 'model/properties.c', 'model/range.c', 'model/static_value.c', 'model/subexpr.c',

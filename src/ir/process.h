@@ -104,6 +104,7 @@ struct ir_edge {
   unsigned flags;                       /* enum ir_edge_flag */
   bool is_check;      /* an assertion that is meant to be executed, unlike assert(false) */
   bool has_arguments; /* `shown` is the span's text with an inline's arguments */
+  bool is_else;       /* an `else` inside a d_step, where it needs no guard */
   bool is_generated;  /* a test that unrolling has made of a `where` */
   uint8_t role;       /* this and the next member: as in struct ts_mover */
   uint16_t n_entered;

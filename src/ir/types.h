@@ -189,6 +189,7 @@ struct ir_expr {
   bool is_load : 1;      /* a COND that stands for the variable or element c (weak/weak.h) */
   bool is_capacity : 1;  /* a CHECKED that fails when a store buffer is full */
   bool is_form : 1;      /* it stands for a quantifier or definition (forms.h) */
+  bool is_checked : 1;   /* ir_forbid_overflow() has seen it */
   bool is_unchanged : 1; /* an EQ whose b is the OLD of a copy of a */
   union {
     int32_t value;
@@ -216,6 +217,8 @@ static inline const struct ir_expr *ir_third(const struct ir_expr *e) {
 
 /* The expression that the author has written where this one stands. */
 static inline const struct ir_expr *ir_as_written(const struct ir_expr *e) {
+  if (e != NULL && e->kind == IR_EXACT)
+    return e->a;
   return e != NULL && e->kind == IR_COND && e->is_load ? e->c : e;
 }
 
@@ -300,8 +303,12 @@ struct ir_range {
 struct ir_range ir_range(const struct ir_expr *);
 /* The range of an operator's result. For a unary operator, pass `a` twice. */
 struct ir_range ir_range_of_operator(enum ir_expr_kind, struct ir_range a, struct ir_range b);
-/* True if the exact result of the outermost operator may need more than 32 bits. */
+/* True if its exact result may need more than 32 bits. */
+bool ir_operator_wraps(enum ir_expr_kind, struct ir_range a, struct ir_range b);
+/* Likewise for the outermost operator of an expression. */
 bool ir_wraps(const struct ir_expr *);
+/* True for a complement, and for bit operations on one. Its upper bits are meant to be lost. */
+bool ir_is_mask(const struct ir_expr *);
 /* True if evaluation may raise a model error. When in doubt, the answer is true. */
 bool ir_may_fail(const struct ir_expr *);
 /* Likewise for the outermost node alone, given that its operands have values. */

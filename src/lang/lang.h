@@ -33,6 +33,7 @@ struct language_options {
    * `cairn spin`, for mutants, and for the commands of trails and checkpoints. */
   bool is_tolerant;
   bool ignores_xr_xs;
+  bool forbids_overflow;   /* for the loader, which applies ir_forbid_overflow() */
   bool ignores_assertions; /* assertions are evaluated, but never fail */
   bool omits_claims;       /* the command checks none of the model's claims */
   bool skips_claims; /* Promela may take no names below as "none", if it has no trace to lose */

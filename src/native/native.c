@@ -194,15 +194,14 @@ bool native_prepare(struct ir_model *model, const struct native_options *options
 static const char *symmetry_obstacle(const struct native_options *options) {
   if (options->failed_start > 0)
     return "the initial values raise an error";
-  return options->report_truncation ? "--warn truncation needs the steps of every process"
-                                    : NULL;
+  return options->needs_all_cuts ? "--warn truncation needs the steps of every process" : NULL;
 }
 
 /* Applies the reductions of --reduce and returns the actions. The search for symmetry comes
  * last, since it must judge the statements that run.
  *
  * Merging comes first and must not depend on the others, because a counterexample is replayed
- * in a model that only merges. Slicing would lose the warnings about truncated values, and the
+ * in a model that only merges. Slicing would lose warnings of --warn truncation, and the
  * code for predecessors supports neither slicing nor REDUCE_CALLS nor symmetry. */
 static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *shape,
                                        const struct native_options *options, const char **why) {
@@ -219,7 +218,7 @@ static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *
   }
   model->removes_ended = (wanted & REDUCE_CALLS) && ir_may_remove_ended(model, shape);
   const bool stays = (wanted & REDUCE_STAY) && ir_may_let_stay(model, shape);
-  if ((wanted & REDUCE_SLICE) && !options->report_truncation)
+  if ((wanted & REDUCE_SLICE) && !options->needs_all_cuts)
     ir_slice(model, shape);
   else if (model->claims.n > 0) /* for the lassos of a sliced search */
     ir_mark_inert(model, shape);

@@ -27,7 +27,8 @@ struct native_options {
   bool is_self_checked;        /* by ts/check/self_check.h */
   double cc_delay;             /* under auto: the least seconds of use before cc starts */
   const atomic_bool *holds_cc; /* nor does it while this is true; or NULL */
-  bool report_truncation;      /* generated code records truncated values */
+  bool report_truncation;      /* generated code records its cuts (struct ts_cut) */
+  bool needs_all_cuts;         /* no reduction may hide one */
   const char *cache;           /* directory; NULL: the XDG default; "": no cache */
   uint32_t process_slots;      /* 0: the layout chooses the number */
   uint32_t reserve_slots;      /* instead, if the model cannot be loaded again to get more */

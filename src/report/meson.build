@@ -9,7 +9,7 @@ report_lib = static_library('report', files(
   'trail/origins.c', 'trail/reordering.c', 'trail/stale_loads.c', 'trail/unfairness.c', 'trail/untaken.c', 'trail/writers.c',
   'graph/aut.c', 'graph/dot.c',
   'result/abstracted.c', 'result/activities.c', 'result/advice.c', 'result/answers.c', 'result/audit.c',
-  'result/checked.c', 'result/expected.c', 'result/sets.c', 'result/statistics.c', 'result/statistics_json.c', 'result/junit.c',
+  'result/checked.c', 'result/cuts.c', 'result/expected.c', 'result/sets.c', 'result/statistics.c', 'result/statistics_json.c', 'result/junit.c',
   'result/fairness.c', 'result/overview.c',
   'result/page.c', 'result/plan.c', 'result/progress.c', 'result/symmetry.c', 'result/unreached.c', 'result/unreached_text.c',
   'result/profile.c', 'result/properties.c', 'result/vacuous.c', 'result/verdict.c', 'result/weak_memory.c',

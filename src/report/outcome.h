@@ -12,6 +12,7 @@
 #include "ts/describe/profile.h"
 #include "ts/paths.h"
 
+struct cuts;
 struct diag;
 struct plan_report;
 struct run_table;
@@ -164,6 +165,7 @@ struct outcome {
   const struct outcome_cpu *cpu; /* NULL if nothing was searched */
   struct audit_summary audit;
   struct outcome_vacuity vacuity;
+  const struct cuts *cuts; /* those that the searches have met; or NULL */
   struct outcome_expectations expectations;
   struct outcome_profile profile;
   struct outcome_plain plain;

@@ -210,9 +210,16 @@ bool search_open_notes(struct search_result *result, const struct ts_shape *shap
   return true;
 }
 
-static void serialize_note_data(struct search_result *result, struct sink *sink) {
-  if (result->truncated != NULL)
-    sink_pass(sink, result->truncated, result->truncated_bytes);
+/* The file has `bytes` of cuts. Those of an earlier release may be fewer, and are then skipped.
+ */
+static void serialize_note_data(struct search_result *result, uint64_t bytes,
+                                struct sink *sink) {
+  if (bytes > result->truncated_bytes || bytes % sizeof *result->truncated != 0)
+    sink_refuse(sink, "is of another model");
+  else if (bytes > 0)
+    sink_pass(sink, result->truncated, bytes);
+  if (bytes < result->truncated_bytes)
+    memset(result->truncated, 0, result->truncated_bytes);
   if (result->reached != NULL) {
     sink_pass(sink, result->reached, result->n_statements);
     sink_pass(sink, result->endless, result->n_statements);
@@ -220,9 +227,10 @@ static void serialize_note_data(struct search_result *result, struct sink *sink)
 }
 
 static void serialize_notes(struct search_result *result, struct sink *sink) {
-  sink_expect(sink, result->truncated_bytes, "is of another model");
+  uint64_t bytes = result->truncated_bytes;
+  sink_pass_number(sink, &bytes);
   sink_expect(sink, result->n_statements, "is of another model");
-  serialize_note_data(result, sink);
+  serialize_note_data(result, bytes, sink);
 }
 
 /* A result that no search has made, such as a symbolic lasso, has no notes. */
@@ -233,9 +241,9 @@ static bool serialize_optional_notes(struct search_result *result, const struct 
   sink_pass_number(sink, &n);
   if (sink_is_reading(sink) && (bytes > 0 || n > 0) && !search_open_notes(result, shape))
     return false;
-  if (bytes != result->truncated_bytes || n != result->n_statements)
+  if (n != result->n_statements)
     sink_refuse(sink, "is of another model");
-  serialize_note_data(result, sink);
+  serialize_note_data(result, bytes, sink);
   return true;
 }
 

@@ -61,8 +61,8 @@ struct ts_batch {
   uint8_t *rows;
   uint64_t stride;
   uint32_t n, capacity;
-  /* NULL, or one word for each assignment in shape->truncation: 0, or TS_CUT combined with the
-   * first value that was truncated. */
+  /* NULL, or one word for each cut in shape->truncation: 0, or TS_CUT combined with the first
+   * value that was truncated. */
   uint64_t *truncated;
   uint8_t *reached;       /* NULL, or a byte per notes->statement: 1 once it was executed */
   uint8_t *endless;       /* like `reached`: 1 if an event that never ends executed it */

@@ -40,6 +40,9 @@ const struct ts_exclusion ts_exclusions[MODEL_FEATURES] = {
                        0},
     /* A removal has the priority of its process. */
     [FEATURE_PRIORITIES] = {"priorities", "processes have priorities", REDUCE_CALLS, 0},
+    /* Any stored value may decide a model error, also a process number. */
+    [FEATURE_NO_OVERFLOW] = {"no-overflow", "--property no-overflow is given",
+                             REDUCE_SLICE | OF_NUMBERS | REDUCE_STAY, 0},
 };
 
 enum model_feature ts_excluding(uint32_t features, unsigned reductions) {

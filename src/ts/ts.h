@@ -232,6 +232,23 @@ struct ts_statement {
   uint32_t starts;              /* initial location of the process that it runs, or TS_NONE */
 };
 
+/* A place at which a step may lose something without an error: a *cut*. */
+struct ts_cut {
+  enum ts_cut_kind {
+    TS_CUT_VARIABLE, /* it truncates the value of a variable or parameter */
+    TS_CUT_FIELD,    /* or that of a message field */
+    TS_CUT_RESULT,   /* an int gets the result of an operation that has wrapped */
+    TS_CUT_OPTION    /* a d_step passes over an executable option */
+  } kind;
+  const char *name; /* of the variable or field; the text of the option */
+  struct ts_position position;
+  uint8_t bits; /* the type of a variable */
+  bool is_signed;
+  /* A report does not mention it unasked: it is meant, as in `x = ~x`, or internal, or it may
+   * be that of a rendezvous which no process accepts. */
+  bool is_quiet;
+};
+
 struct ts_print {     /* a print statement */
   const char *format; /* with conversions d, u, x, o, c, and e for a symbol's name */
   struct ts_position position;
@@ -312,8 +329,9 @@ struct ts_notes {
   uint32_t n_unselected;
   const char *const *exempt; /* names of the templates to which fairness does not apply */
   uint32_t n_exempt;
-  uint32_t claim_start; /* 1 + the change that a claim applies to the initial state, or 0 */
-  uint32_t n_asserts;   /* assertions in the text */
+  uint32_t claim_start;  /* 1 + the change that a claim applies to the initial state, or 0 */
+  uint32_t n_asserts;    /* assertions in the text */
+  bool forbids_overflow; /* that is among the model errors */
   bool has_accepting, has_progress; /* whether any process has such a label */
   uint32_t n_locations;             /* control locations that `statement` refers to */
   uint32_t n_statements, n_prints, n_channels, n_symbols;
@@ -364,8 +382,8 @@ struct ts_shape {
   const struct ts_action *action;
   const struct ts_property *property;
   const struct ts_fault *fault;
-  const struct ts_position *truncation; /* assignments that may truncate a value */
-  const struct ts_notes *notes;         /* NULL: none; see ts_notes() */
+  const struct ts_cut *truncation;
+  const struct ts_notes *notes; /* NULL: none; see ts_notes() */
   uint32_t n_measures;
   const struct ts_measure *measure; /* for ts_code.measure */
   uint32_t n_atoms;

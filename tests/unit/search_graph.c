@@ -164,7 +164,7 @@ static const struct ts_code graph_code = {.abi = TS_ABI,
 void graph_make(struct graph *g, enum graph_kind kind, enum graph_form form, uint64_t seed,
                 uint32_t nodes, uint32_t degree) {
   static const struct ts_fault fault[4];
-  static const struct ts_position truncation[70];
+  static const struct ts_cut truncation[70];
   static const struct ts_variable variable[3];
   *g = (struct graph){
       .seed = seed, .kind = kind, .nodes = nodes, .degree = degree, .truncating = TS_NONE};

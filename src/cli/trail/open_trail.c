@@ -308,8 +308,11 @@ static bool take_options(struct open_trail *s) {
   for (uint32_t i = 0; i < s->file.n_options; i++) {
     const char *word = s->file.option[i];
     const enum option option = option_of(word);
-    if (!is_model_option(option) ||
-        (!is_given(o, option) && !options_add(&s->merged, arena_printf(arena, "--%s", word))))
+    if (strcmp(word, RERUN_NO_OVERFLOW) == 0)
+      s->merged.value[OPTION_PROPERTY].number |= OPTIONS_NO_OVERFLOW;
+    else if (!is_model_option(option) ||
+             (!is_given(o, option) &&
+              !options_add(&s->merged, arena_printf(arena, "--%s", word))))
       return loaded_fail(s->loaded, EXIT_INVALID,
                          "%s: this version has no option '%.60s' for a model", s->path, word);
   }

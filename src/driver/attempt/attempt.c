@@ -12,6 +12,7 @@
 #include "base/exit_status.h"
 #include "base/guard.h"
 #include "base/sink.h"
+#include "report/result/symmetry.h"
 #include "search/frontier/frontier.h"
 #include "ts/describe/profile.h"
 #include "ts/memory.h"
@@ -451,6 +452,33 @@ bool attempt_has_witness(const struct attempt *a) {
 
 bool attempt_has_trail(const struct attempt *a) {
   return attempt_has_error(a) && a->result.error.trail.initial != TS_NONE;
+}
+
+/* src/ir/PROOFS.md has the reasons. */
+static bool takes_real_steps(const struct attempt *a) {
+  const struct ir_model *m = a->variant->loaded->model;
+  return m != NULL && (m->weak == NULL || !m->weak->adds_runs) &&
+         !symmetry_is_applied(a->system.symmetry) &&
+         !symmetry_is_applied(a->outcome.symmetry) &&
+         (!(m->applied & (REDUCE_CALLS | REDUCE_STAY)) || (m->reductions & REDUCE_SLICE));
+}
+
+/* Building the initial state again would run embedded C, or ignore the chosen values. */
+void attempt_list_cuts(const struct attempt *a, struct cuts *cuts) {
+  if (!a->has_result || a->result.truncated == NULL || !takes_real_steps(a))
+    return;
+  const struct loaded *l = a->variant->loaded;
+  const struct ts_shape *shape = l->ts->shape;
+  assert(a->result.truncated_bytes == shape->n_truncations * sizeof *a->result.truncated);
+  if (ts_code(l->ts)->initial_cuts != NULL && !loaded_runs_c(l) &&
+      l->model->starts.n_cells == 0)
+    ts_code(l->ts)->initial_cuts(l->ts, a->result.truncated);
+  for (uint32_t i = 0; i < shape->n_truncations; i++) {
+    const struct ts_cut *cut = &shape->truncation[i];
+    const int32_t value = (int32_t)(uint32_t)a->result.truncated[i];
+    if (a->result.truncated[i] != 0 && !cut->is_quiet && cut->position.file != NULL)
+      cuts_add(cuts, cut, value, ir_truncate(value, cut->bits, cut->is_signed));
+  }
 }
 
 void attempt_close(struct attempt *a, struct variants *variants) {

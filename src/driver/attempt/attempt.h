@@ -14,6 +14,7 @@
 
 #include "base/clock.h"
 #include "report/outcome.h"
+#include "report/result/cuts.h"
 #include "report/result/plan.h"
 
 enum attempt_role {
@@ -140,6 +141,8 @@ struct loaded *attempt_shown(const struct attempt *);
 bool attempt_has_error(const struct attempt *);
 /* True if the attempt has the path to a goal of --reachable. */
 bool attempt_has_witness(const struct attempt *);
+/* Adds the cuts of its search, if they are sure to happen in the model itself. */
+void attempt_list_cuts(const struct attempt *, struct cuts *);
 /* True if the outcome is a violation that can be shown. */
 bool attempt_has_trail(const struct attempt *);
 /* True if it has either. */

@@ -37,13 +37,15 @@ static struct config_model model_of(const struct options *o) {
                                                   [OPTIONS_AUTO] = NATIVE_AUTO,
                                                   [OPTIONS_NO_COMPILER] = NATIVE_NONE};
   const struct option_value *v = o->value;
-  return (struct config_model){
-      .compiler = compiler[v[OPTION_COMPILER].number],
-      .memory_model = (enum ts_memory_model)v[OPTION_MEMORY_MODEL].number,
-      .reading = (enum ts_reading)v[OPTION_READING].number,
-      .merges_values = v[OPTION_FULL_BUFFER].number == TS_FULL_MERGES,
-      .allows_c = v[OPTION_ALLOW_C].given,
-      .warns_of_truncation = (v[OPTION_WARN].number & OPTIONS_TRUNCATION) != 0};
+  const bool warns = (v[OPTION_WARN].number & OPTIONS_TRUNCATION) != 0;
+  return (struct config_model){.compiler = compiler[v[OPTION_COMPILER].number],
+                               .memory_model =
+                                   (enum ts_memory_model)v[OPTION_MEMORY_MODEL].number,
+                               .reading = (enum ts_reading)v[OPTION_READING].number,
+                               .merges_values = v[OPTION_FULL_BUFFER].number == TS_FULL_MERGES,
+                               .allows_c = v[OPTION_ALLOW_C].given,
+                               .warns_of_truncation = warns,
+                               .records_cuts = warns || !(o->is_for_spin || o->is_mutant)};
 }
 
 static bool selects_claim(const struct options *o) {
@@ -56,7 +58,7 @@ static bool selects_claim(const struct options *o) {
 
 static struct config_properties properties_of(const struct options *o) {
   const struct option_value *v = o->value;
-  const unsigned named = (unsigned)v[OPTION_PROPERTY].number;
+  const unsigned named = (unsigned)v[OPTION_PROPERTY].number & ~(unsigned)OPTIONS_NO_OVERFLOW;
   return (struct config_properties){
       .named = named,
       .bound = v[OPTION_PROPERTY].size,

@@ -28,10 +28,11 @@ struct config_model {
   enum ts_reading reading;
   bool merges_values; /* --full-buffer merge */
   bool allows_c, warns_of_truncation;
+  bool records_cuts; /* for those warnings, or for the notes of a proof */
 };
 
 struct config_properties {
-  unsigned named; /* enum options_property: those of --property */
+  unsigned named; /* enum options_property: those of --property, except no-overflow */
   uint64_t bound; /* of OPTIONS_BOUNDED */
   struct config_list claims, formulas, invariants, goals, claim_files, queries, expected;
   bool selects_claim;      /* --claim names one, and not `none` */

@@ -93,6 +93,7 @@ void front_end_language(const struct options *o, const struct config *c, struct 
   how->link = texts(arena, o, OPTION_LINK, &how->n_links);
   how->ignores_assertions = v[OPTION_NO_ASSERTIONS].given;
   how->ignores_xr_xs = v[OPTION_NO_XR_XS].given;
+  how->forbids_overflow = (v[OPTION_PROPERTY].number & OPTIONS_NO_OVERFLOW) != 0;
   how->claim = texts(arena, o, OPTION_CLAIM, &how->n_claims);
   how->omits_claims = excludes_claims(o, c) && how->n_claims == 0;
   how->skips_claims = may_skip_claims(o, c);

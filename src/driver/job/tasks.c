@@ -51,6 +51,7 @@ void tasks_drop(struct job_tasks *tasks, struct attempt *a) {
   if (a == NULL)
     return;
   tasks_deactivate(tasks, a);
+  attempt_list_cuts(a, &tasks->cuts);
   attempt_close(a, tasks->variants);
   budget_free(tasks->plan->loaded->budget, BUDGET_OTHER, a, sizeof *a);
 }
@@ -65,6 +66,7 @@ void tasks_keep(struct job_tasks *tasks, struct attempt *a, bool is_decisive) {
   struct job_task *t = writable(tasks, attempt_task(a));
   tasks_drop(tasks, tasks_take(tasks, attempt_task(a)));
   t->attempt = a;
+  attempt_list_cuts(a, &tasks->cuts);
   if (!is_decisive)
     return;
   t->is_done = true;

@@ -77,6 +77,7 @@ struct job_tasks {
   const struct attempt *violation; /* the first that was found, or NULL */
   bool has_news;                   /* a violation may not have been announced */
   bool has_suspended;              /* some search has been suspended */
+  struct cuts cuts;                /* those of the attempts that were kept or dropped */
   bool is_finished;                /* no further search will be made for a task */
 };
 

@@ -95,6 +95,17 @@ static bool has_acceptance(const struct ir_model *m) {
   return m->n_unchecked > 0;
 }
 
+/* Applies --property no-overflow to the model, or to that of its `initially` block. */
+static bool forbid_overflow(struct loaded *l, const struct ir_model *model) {
+  if (!l->how.forbids_overflow || model == NULL)
+    return true;
+  ir_forbid_overflow((struct ir_model *)(uintptr_t)model);
+  if (model->misfit.source != NULL)
+    diag_error(l->diag, model->misfit,
+               "this constant overflows, which --property no-overflow forbids");
+  return model->misfit.source == NULL;
+}
+
 /* Sets l->model, or l->ts if the language builds that itself. False after errors, which are in
  * l->diag, or in *unreadable if they concern a file as a whole. The arena must be guarded. */
 static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t n,
@@ -125,14 +136,15 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
     fine = language_add_measure(l->language, l->model, l->diag, text);
   }
   if (!fine || !add_claims(l, unreadable) || diag_errors(l->diag) > 0 ||
-      !starts_find(l->model, l->diag))
+      !forbid_overflow(l, l->model->starts.setup) || !starts_find(l->model, l->diag))
     return false;
   /* Finds out which claims allow reductions, unless only the basic ones are wanted. */
   language_analyse_claims(l->model, loaded_keeps_basic(l));
   ir_assume_fairness(l->model);
   /* Mutations are judged by the statements as they are written. */
-  return l->weak.model == TS_SC || l->how.mutations != NULL ||
-         ir_add_weak_memory(l->model, &l->weak, l->diag);
+  return (l->weak.model == TS_SC || l->how.mutations != NULL ||
+          ir_add_weak_memory(l->model, &l->weak, l->diag)) &&
+         forbid_overflow(l, l->model);
 }
 
 /* ---- loading ---- */
@@ -448,7 +460,9 @@ bool loaded_compile(struct loaded *l, bool report_truncation) {
                                    .holds_cc = l->holds_cc,
                                    .process_slots = l->process_slots,
                                    .reserve_slots = l->reserve_slots,
-                                   .report_truncation = report_truncation};
+                                   .report_truncation = report_truncation,
+                                   .needs_all_cuts = report_truncation &&
+                                                     l->config.model.warns_of_truncation};
   struct native_failure failure;
   const unsigned wanted = l->reductions;
   jmp_buf at;

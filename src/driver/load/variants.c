@@ -42,7 +42,7 @@ static bool compile(struct variants *v, struct variant *variant) {
   if (key->conditions)
     return loaded_compile(l, false);
   l->model->assumed = variant->assumed;
-  const bool fine = loaded_compile(l, l->config.model.warns_of_truncation);
+  const bool fine = loaded_compile(l, l->config.model.records_cuts);
   l->model->assumed = NULL;
   return fine;
 }

@@ -5,6 +5,7 @@
 
 #include "base/source.h"
 #include "base/terminal.h"
+#include "report/result/cuts.h"
 #include "report/result/expected.h"
 #include "report/result/profile.h"
 #include "report/result/vacuous.h"
@@ -102,14 +103,14 @@ static void add_truncations(const struct loaded *l, const struct ts *ts,
                             const struct outcome *outcome, struct diag *diag) {
   const struct ts_shape *shape = outcome->shape;
   const struct ts_code *code = ts_code(ts);
-  if (outcome->result->truncated == NULL)
+  if (outcome->result->truncated == NULL || !l->config.model.warns_of_truncation)
     return;
   if (code->initial_cuts != NULL)
     code->initial_cuts(ts, outcome->result->truncated);
   for (uint32_t i = 0; i < shape->n_truncations; i++) {
     const uint64_t cut = outcome->result->truncated[i];
-    if (cut != 0)
-      add_warning(l, diag, shape->truncation[i],
+    if (cut != 0 && shape->truncation[i].kind <= TS_CUT_FIELD)
+      add_warning(l, diag, shape->truncation[i].position,
                   arena_printf(l->arena,
                                "an assigned value was cut to the variable's range: %d, "
                                "and maybe others",
@@ -238,6 +239,7 @@ static void print_in_full(const struct loaded *l, const struct outcome *outcome,
   const bool is_whole = all || l->config.output.has_details;
   print_verdict(l, outcome, out);
   vacuous_print(outcome, "", color, out);
+  cuts_print(outcome, out);
   if (outcome->result == NULL)
     return;
   print_counterexample(l, outcome, rerun, out);
@@ -262,6 +264,7 @@ static void print_in_full(const struct loaded *l, const struct outcome *outcome,
   if (is_long && (outcome->n_answers == 0 || outcome->verdict == OUTCOME_VIOLATED)) {
     fputc('\n', out);
     vacuous_print(outcome, "", color, out);
+    cuts_print(outcome, out);
     outcome_print_verdict(outcome, out, color);
   }
 }

@@ -191,7 +191,7 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
     r->from_resume = resume_command(r, p, p->resume);
   r->check_command = check_command(r, p);
   r->trail_path = name_of(r, 1);
-  const char **option = ARENA_ARRAY(r->loaded->arena, o->n_given + 2, const char *);
+  const char **option = ARENA_ARRAY(r->loaded->arena, o->n_given + 3, const char *);
   r->n_trail_options = 0;
   for (uint32_t i = 0; i < o->n_given; i++) {
     const struct option_entry *e = options_entry(o->given[i].option);
@@ -204,6 +204,8 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
     option[r->n_trail_options++] = "claim=none"; /* by how.skips_claims */
   if (l->how.ignores_assertions)
     option[r->n_trail_options++] = options_entry(OPTION_NO_ASSERTIONS)->name;
+  if (l->how.forbids_overflow)
+    option[r->n_trail_options++] = RERUN_NO_OVERFLOW;
   r->trail_option = option;
   r->trail_command = command_of(r);
   r->model_is_piped = strcmp(r->loaded->path, "-") == 0 && *stdin_redirection(r) == '\0';

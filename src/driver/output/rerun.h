@@ -7,6 +7,9 @@
 #include "report/trail/trailfile.h"
 
 /* Prepared before the search, because there may be no memory afterwards. */
+/* How a trail records the one value of --property that changes the model. */
+#define RERUN_NO_OVERFLOW "property=no-overflow"
+
 struct rerun {
   const struct loaded *loaded;
   const char *trail_path, *trail_command;

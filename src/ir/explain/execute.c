@@ -124,13 +124,6 @@ static bool exact_value(const struct machine *m, const struct ir_expr *x,
                              : !__builtin_mul_overflow(a, b, value);
 }
 
-/* True for a complement, and for bit operations on one. Its upper bits are meant to be lost. */
-static bool is_mask(const struct ir_expr *x) {
-  if (x->kind == IR_BAND || x->kind == IR_BOR || x->kind == IR_BXOR)
-    return is_mask(x->a) || is_mask(x->b);
-  return x->kind == IR_SHL || x->kind == IR_SHR ? is_mask(x->a) : x->kind == IR_CPL;
-}
-
 static int64_t truncated(int64_t value, const struct ir_type *type) {
   return widened(step_fit((int32_t)(uint32_t)value, type), type);
 }
@@ -140,7 +133,7 @@ static int64_t meant(const struct machine *m, const struct ir_expr *x,
                      const struct ir_type *target) {
   const struct ir_value value = evaluate(&m->e, x);
   int64_t exact = 0;
-  if (!value.known || is_mask(x))
+  if (!value.known || ir_is_mask(x))
     return truncated(value.value, target);
   return exact_value(m, x, target, &exact) ? exact : widened(value.value, target);
 }

@@ -449,6 +449,9 @@ static const char *failure_of(struct arena *arena, const struct evaluation *e,
                : arena_printf(arena, "the index %s is %s%s", reason_text(arena, e, index),
                               value, parts(arena, e, index));
   }
+  failing = ir_as_written(failing);
+  if (failing->b == NULL) /* a negation that overflows */
+    return reason_number(arena, e, failing->a);
   if (is_constant(failing->a) && is_constant(failing->b))
     return NULL; /* the source text already shows the values */
   const char *sign = ir_operators[failing->kind].spelling;

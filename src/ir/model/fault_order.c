@@ -9,7 +9,7 @@
 
 static void received(struct ir_faults *f, const struct ir_expr *x, struct ir_range value) {
   if (!ir_is_match(x) && x->kind != IR_DROP)
-    sites_store(f, x, x->span, value);
+    sites_store(f, x, (struct site_value){x->span, .range = value});
 }
 
 /* The values that an edge sends, or receives from a buffer. */
@@ -17,8 +17,10 @@ static void message(struct ir_faults *f, const struct ir_edge *e, const struct i
   const struct ir_operation o = ir_edge_operation(e);
   for (uint32_t i = 0; i < o.n_values && i < c->n_fields; i++)
     if (o.is_send) {
-      sites_expr(f, o.value[i]);
-      sites_fit(f, o.value[i], o.value[i]->span, ir_range(o.value[i]), c->field[i]);
+      const struct ir_expr *x = o.value[i];
+      const bool is_offered = f->model->has_instances && c->capacity == 0;
+      sites_expr(f, x);
+      sites_field(f, (struct site_value){x->span, ir_range(x), x, is_offered}, &o, c, i);
     } else {
       received(f, o.value[i], ir_type_range(c->field[i]));
     }
@@ -118,6 +120,24 @@ static void rendezvous_receive(struct ir_faults *f, const struct visited_step *s
   execution(f, s, NULL);
 }
 
+static bool is_untestable(const struct ir_expr *x, const void *unused) {
+  (void)unused;
+  return x->kind == IR_C_EXPR || x->kind == IR_ENABLED || x->kind == IR_TIMEOUT ||
+         x->kind == IR_EXCLUSIVE;
+}
+
+bool ir_is_testable(const struct channel_kinds *kinds, const struct ir_edge *e) {
+  const struct ir_operation *o = e->operation;
+  const struct ir_channel *c =
+      o == NULL ? NULL : kinds->global[kinds_constant(kinds, o->channel)];
+  if (o != NULL && (c == NULL || c->capacity == 0 || c->is_unordered || o->is_placed))
+    return false;
+  for (uint32_t i = 0; o != NULL && i < o->n_values; i++)
+    if (ir_any_subexpr(o->value[i], is_untestable, NULL))
+      return false;
+  return !e->is_else && !e->is_added && !ir_any_subexpr(e->guard, is_untestable, NULL);
+}
+
 static void template_steps(struct ir_faults *f, const struct ir_process *p) {
   struct arena *scratch = arena_open_nested(f->model->arena);
   const struct ir_edge **edge = ir_edges_in_order(scratch, p);
@@ -132,7 +152,9 @@ static void template_steps(struct ir_faults *f, const struct ir_process *p) {
       sites_add(f,
                 SITE(at, at->span.source != NULL || n == 0 ? at->span : edge[first[l]]->span),
                 "blocked inside a d_step");
-    for (uint32_t k = first[l]; k < first[l + 1]; k++) {
+    for (uint32_t k = first[l], options = 0; k < first[l + 1]; k++) {
+      if (is_inner && n > 1 && ir_is_testable(&f->kinds, edge[k]) && options++ > 0)
+        sites_option(f, edge[k]);
       step[k] = (struct visited_step){p, edge[k], is_inner, cycle[edge[k] - p->edge], n > 1};
       if (is_inner)
         initiated_step(f, &step[k]);
@@ -153,7 +175,7 @@ static void template_start(struct ir_faults *f, const struct ir_process *p) {
   for (uint32_t i = 0; i < p->n_parameters; i++) {
     const struct ir_variable *v = p->variable[i];
     if (!v->is_const && v->length > 0)
-      sites_fit(f, v, v->span, ir_type_range(NULL), v->type);
+      sites_fit(f, v, (struct site_value){v->span, .range = ir_type_range(NULL)}, v);
   }
   sites_effects(f, p->start, p->n_starts);
 }
@@ -322,6 +344,8 @@ void ir_publish_faults(struct ir_faults *f, struct ts_shape *shape) {
   shape->n_faults = f->list.n;
   shape->truncation = f->truncations.at;
   shape->n_truncations = f->truncations.n;
+  if (f->model->forbids_overflow)
+    ir_notes(f->model, shape)->forbids_overflow = true;
   if (f->prints.n > 0) {
     struct ts_notes *notes = ir_notes(f->model, shape);
     notes->print = f->prints.at;

@@ -54,6 +54,9 @@ void ir_add_operand_fault(struct ir_faults *f, const struct ir_expr *x) {
     return;
   if (x->kind == IR_ELEMENT)
     bad_index(f, x, SITE_INDEX);
+  else if (x->kind == IR_EXACT)
+    sites_add(f, SITE(x, x->span), "overflow: '%s' does not fit in an int",
+              ir_expr_shown(f->model->arena, f->model, x->a, 80));
   else if (x->kind == IR_CHECKED && x->is_capacity)
     sites_add(f, SITE(x, x->span, SITE_OVERFLOW), "a store exceeds --buffer %u",
               f->model->weak->bound);
@@ -189,20 +192,82 @@ void sites_expr(struct ir_faults *f, const struct ir_expr *x) {
 
 /* ---- effects ---- */
 
-void sites_fit(struct ir_faults *f, const void *construct, struct span span,
-               struct ir_range value, const struct ir_type *type) {
-  if (f->lists_truncations && ir_may_truncate(value, type) &&
-      number(f, construct, IR_TRUNCATION, f->truncations.n) == f->truncations.n)
-    *ARENA_PUSH(f->model->arena, &f->truncations) = ir_position(span);
+static void add_cut(struct ir_faults *f, const void *construct, struct ts_cut cut) {
+  if (!f->lists_truncations)
+    return;
+  const uint32_t i = number(f, construct, IR_TRUNCATION, f->truncations.n);
+  if (i == f->truncations.n)
+    *ARENA_PUSH(f->model->arena, &f->truncations) = cut;
+  f->truncations.at[i].is_quiet |= cut.is_quiet;
 }
 
-void sites_store(struct ir_faults *f, const struct ir_expr *x, struct span span,
-                 struct ir_range value) {
+/* `cut` has the kind and the name. */
+static void convert(struct ir_faults *f, const void *construct, struct site_value value,
+                    const struct ir_type *type, struct ts_cut cut) {
+  const struct ir_range r = ir_type_range(type);
+  if (!ir_may_truncate(value.range, type))
+    return;
+  cut.position = ir_position(value.span);
+  cut.bits = type->bits;
+  cut.is_signed = type->is_signed;
+  cut.is_quiet |= value.is_offered || (value.expr != NULL && ir_is_mask(value.expr));
+  if (!f->model->forbids_overflow)
+    add_cut(f, construct, cut);
+  else if (cut.kind == TS_CUT_FIELD) /* whose type may depend on the channel */
+    sites_add(f, SITE(construct, value.span, .which = IR_MISFIT),
+              "overflow: the value does not fit in %s", cut.name);
+  else
+    sites_add(f, SITE(construct, value.span, .which = IR_MISFIT),
+              "overflow: '%.80s' leaves its range, %d to %d", cut.name, (int)r.low,
+              (int)r.high);
+}
+
+static struct ts_cut cut_of(enum ts_cut_kind kind, const struct ir_variable *v) {
+  v = v->copy_of != NULL ? v->copy_of : v;
+  return (struct ts_cut){kind, v->name, .is_quiet = v->is_internal || v->is_unlisted};
+}
+
+void sites_fit(struct ir_faults *f, const void *construct, struct site_value value,
+               const struct ir_variable *v) {
+  convert(f, construct, value, v->type, cut_of(TS_CUT_VARIABLE, v));
+}
+
+void sites_field(struct ir_faults *f, struct site_value value, const struct ir_operation *o,
+                 const struct ir_channel *c, uint32_t i) {
+  struct arena *arena = f->model->arena;
+  if (!ir_may_truncate(value.range, c->field[i]))
+    return;
+  const bool is_known = o->channel == NULL || kinds_constant(&f->kinds, o->channel) != 0;
+  const char *channel = is_known ? c->name : ir_expr_shown(arena, f->model, o->channel, 60);
+  convert(f, value.expr, value, c->field[i],
+          (struct ts_cut){.kind = TS_CUT_FIELD,
+                          .name = arena_printf(arena, "field %u of %.60s", i + 1, channel)});
+}
+
+void sites_option(struct ir_faults *f, const struct ir_edge *e) {
+  const char *text =
+      e->shown != NULL ? e->shown : source_squeeze(f->model->arena, e->span, IR_TEXT_WIDTH);
+  add_cut(f, e, (struct ts_cut){TS_CUT_OPTION, text, .position = ir_position(e->span)});
+}
+
+static void assignment(struct ir_faults *f, const struct ir_effect *e) {
+  const struct ir_expr *x = e->target->kind == IR_FOREIGN ? e->target->b : e->target;
+  sites_expr(f, e->value);
+  sites_store(f, e->target, (struct site_value){e->span, ir_range(e->value), .expr = e->value});
+  if (!ir_may_wrap_int(e))
+    return;
+  struct ts_cut cut = cut_of(TS_CUT_RESULT, x->variable);
+  cut.position = ir_position(e->span);
+  cut.is_quiet |= !x->variable->type->is_signed;
+  add_cut(f, e->value, cut);
+}
+
+void sites_store(struct ir_faults *f, const struct ir_expr *x, struct site_value value) {
   if (x->kind == IR_FOREIGN) {
     live_process(f, x);
     x = x->b;
   }
-  sites_fit(f, x, span, value, x->variable->type);
+  sites_fit(f, x, value, x->variable);
   operands(f, x);
   if (f->model->synchronous)
     sites_add(f,
@@ -249,7 +314,7 @@ static void run(struct ir_faults *f, const struct ir_effect *e) {
       f, SITE(&e->process, e->span, SITE_CAPACITY, .is_safe = e->process->n_own_channels == 0),
       "too many channels: at most 255 can exist");
   if (e->target != NULL)
-    sites_store(f, e->target, e->span, (struct ir_range){0, IR_MAX_LIVE});
+    sites_store(f, e->target, (struct site_value){e->span, .range = {0, IR_MAX_LIVE}});
 }
 
 static void set_priority(struct ir_faults *f, const struct ir_effect *e) {
@@ -264,8 +329,7 @@ void sites_effects(struct ir_faults *f, const struct ir_effect *e, uint32_t n) {
   for (; n > 0; n--, e++)
     switch (e->kind) {
     case IR_ASSIGN:
-      sites_expr(f, e->value);
-      sites_store(f, e->target, e->span, ir_range(e->value));
+      assignment(f, e);
       break;
     case IR_ASSERT:
       sites_add(f,

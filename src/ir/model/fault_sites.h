@@ -37,11 +37,22 @@ void sites_add(struct ir_faults *, const struct fault_site *, const char *format
 
 void sites_expr(struct ir_faults *, const struct ir_expr *); /* accepts NULL */
 void sites_effects(struct ir_faults *, const struct ir_effect *, uint32_t n);
-/* The conversion of a value to a type, and its assignment to a target. */
-void sites_fit(struct ir_faults *, const void *construct, struct span, struct ir_range,
-               const struct ir_type *);
-void sites_store(struct ir_faults *, const struct ir_expr *target, struct span,
-                 struct ir_range);
+
+/* A value on its way into a variable or a field. */
+struct site_value {
+  struct span span;
+  struct ir_range range;
+  const struct ir_expr *expr; /* NULL if it is no expression */
+  bool is_offered;            /* in a rendezvous, which may not take place */
+};
+/* Its conversion for a variable, and for field i of a channel; its assignment to a target. */
+void sites_fit(struct ir_faults *, const void *construct, struct site_value,
+               const struct ir_variable *);
+void sites_field(struct ir_faults *, struct site_value, const struct ir_operation *,
+                 const struct ir_channel *, uint32_t i);
+void sites_store(struct ir_faults *, const struct ir_expr *target, struct site_value);
+/* An option that its d_step may pass over. */
+void sites_option(struct ir_faults *, const struct ir_edge *);
 
 /* The `xr` and `xs` claims that a use of the channel may violate. */
 void sites_exclusive(struct ir_faults *, const struct ir_expr *channel);

@@ -21,6 +21,9 @@
  * `run`, a channel lookup or an `xr` or `xs` claim precedes those of its operands. For example,
  * `assert(a[i / n])` has the assertion, the division and the index, in this order. A step on a
  * channel that is not constant is visited once for each kind of channel.
+ *
+ * A value that may not fit has a cut (IR_TRUNCATION), or a fault (IR_MISFIT) if the model
+ * forbids overflow. The cut of an option in a d_step is numbered by its edge.
  */
 #ifndef CAIRN_IR_MODEL_FAULTS_H
 #define CAIRN_IR_MODEL_FAULTS_H
@@ -30,7 +33,7 @@
 #include "base/pair_map.h"
 
 /* What a construct may have a number for. */
-enum ir_numbered { IR_FAULT, IR_SECOND_FAULT, IR_TRUNCATION, IR_OUTPUT };
+enum ir_numbered { IR_FAULT, IR_SECOND_FAULT, IR_MISFIT, IR_TRUNCATION, IR_OUTPUT };
 
 /* The number of a fault that was considered and needs no check. */
 #define IR_NO_CHECK (PAIR_MAP_NONE - 1)
@@ -51,7 +54,7 @@ struct ir_faults {
     uint32_t n, capacity;
   } list, late;
   struct {
-    struct ts_position *at;
+    struct ts_cut *at;
     uint32_t n, capacity;
   } truncations;
   struct {
@@ -87,6 +90,18 @@ static inline bool ir_may_truncate(struct ir_range value, const struct ir_type *
   const struct ir_range r = ir_type_range(type);
   return value.low < r.low || value.high > r.high;
 }
+
+/* True if the effect assigns to an int a sum, difference or product that may wrap. */
+static inline bool ir_may_wrap_int(const struct ir_effect *e) {
+  const struct ir_expr *target = e->target->kind == IR_FOREIGN ? e->target->b : e->target;
+  const enum ir_expr_kind kind = e->value->kind;
+  return (kind == IR_ADD || kind == IR_SUB || kind == IR_MUL) &&
+         target->variable->type->bits == 32 && ir_wraps(e->value);
+}
+
+/* True if an edge inside a d_step is an option whose executability can be tested without any
+ * effect. All such options of a location but the first have a cut. */
+bool ir_is_testable(const struct channel_kinds *, const struct ir_edge *);
 
 /* For a model without instances: true if the guard's range is 0 alone, and it needs neither a
  * check nor splitting. */

@@ -9,7 +9,8 @@ uint32_t ir_features(const struct ir_model *m) {
          (m->uses_last ? 1u << FEATURE_LAST : 0) |
          (m->synchronous ? 1u << FEATURE_SYNCHRONOUS : 0) |
          (m->status_use.source != NULL ? 1u << FEATURE_STATUS : 0) |
-         (m->trace != NULL ? 1u << FEATURE_TRACE : 0);
+         (m->trace != NULL ? 1u << FEATURE_TRACE : 0) |
+         (m->forbids_overflow ? 1u << FEATURE_NO_OVERFLOW : 0);
 }
 
 static struct span first_c_text(const struct ir_embedded *c) {

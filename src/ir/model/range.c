@@ -133,6 +133,8 @@ static struct wide of_operator(enum ir_expr_kind kind, struct ir_range a, struct
     return (struct wide){-(int64_t)a.high, -(int64_t)a.low};
   case IR_CPL:
     return at_corners(kind, a, b);
+  case IR_EXACT:
+    return (struct wide){a.low, a.high};
   case IR_MUL:
     return wide_of_four((int64_t)a.low * b.low, (int64_t)a.low * b.high,
                         (int64_t)a.high * b.low, (int64_t)a.high * b.high);
@@ -255,8 +257,18 @@ struct ir_range ir_range(const struct ir_expr *e) {
   return range_at(e, 0);
 }
 
+bool ir_operator_wraps(enum ir_expr_kind kind, struct ir_range a, struct ir_range b) {
+  return !fits(of_operator(kind, a, b));
+}
+
 bool ir_wraps(const struct ir_expr *e) {
   return !fits(wide_at(e, 0));
+}
+
+bool ir_is_mask(const struct ir_expr *x) {
+  if (x->kind == IR_BAND || x->kind == IR_BOR || x->kind == IR_BXOR)
+    return ir_is_mask(x->a) || ir_is_mask(x->b);
+  return x->kind == IR_SHL || x->kind == IR_SHR ? ir_is_mask(x->a) : x->kind == IR_CPL;
 }
 
 static bool is_within(const struct ir_expr *e, int64_t n) {

@@ -48,8 +48,8 @@ static struct stepper_datum fit(struct interpreter *in, struct stepper_datum d,
   const struct ir_range r = ir_type_range(type);
   if (d.low >= r.low && d.high <= r.high)
     return d;
-  if (d.low == d.high)
-    return stepper_known(step_fit(resolve(in, d), type));
+  if (d.low == d.high || in->m->model->forbids_overflow)
+    return stepper_known(step_truncate(in, NULL, resolve(in, d), type));
   const struct stepper_datum width =
       stepper_known((type->is_signed ? -1 : 1) * (int32_t)type->bits);
   return in->path->combine(in->path, TRUNCATION, d, width, r.low, r.high);

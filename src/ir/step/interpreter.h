@@ -176,7 +176,11 @@ int32_t step_raise(struct interpreter *, const void *construct, enum ir_numbered
 int32_t step_fail(struct interpreter *, const struct ir_expr *);
 /* Likewise for a fault that has a successor. */
 void step_break(struct interpreter *, const void *construct);
-/* As step_fit(), and logs a value that does not fit. */
+static inline bool step_logs_cuts(const struct interpreter *in) {
+  return in->log != NULL && in->log->truncated != NULL && !in->has_failed;
+}
+void step_cut(struct interpreter *, const void *construct, int32_t value);
+/* As step_fit(). A value that does not fit is a cut, or a fault if the model forbids that. */
 int32_t step_truncate(struct interpreter *, const void *construct, int32_t value,
                       const struct ir_type *);
 /* These append to the log's trace, if there is one and the step has not failed. */

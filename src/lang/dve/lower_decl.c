@@ -76,9 +76,11 @@ static bool lower_initial_value(struct dve_lower *l, const struct dve_expr *e,
   if (!dve_lower_constant(l, e, "an initial value", &given))
     return false;
   *value = truncate_to(type, given);
-  if (*value != given)
+  if (*value != given) {
     diag_warning(l->diag, e->span, "%d does not fit in %s: it is truncated to %d", given,
                  type->name, *value);
+    ir_note_misfit(l->model, e->span);
+  }
   return true;
 }
 

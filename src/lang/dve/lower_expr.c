@@ -242,7 +242,7 @@ struct ir_expr *dve_lower_binary(struct dve_lower *l, enum ir_expr_kind op,
   if (left->kind == IR_CONST && ir_decides(op, true, left->value, &value))
     return constant(l, value, span);
   if (left->kind == IR_CONST && right->kind == IR_CONST &&
-      ir_fold(op, left->value, right->value, &value))
+      ir_fold_noting(l->model, span, op, (int32_t[]){left->value, right->value}, &value))
     return constant(l, value, span);
   if (right->kind == IR_CONST && ir_fails_for_all(op, ir_range(right))) {
     if (op == IR_SHL || op == IR_SHR)

@@ -75,7 +75,10 @@ enum emit_helper {
 struct emit_registers {
   const struct ir_variable **at;
   uint32_t n, capacity;
+  bool has_cut;
+  uint32_t first_cut; /* it finds this number in place[EMIT_PLACE_CUT] */
 };
+enum { EMIT_PLACE_CUT };
 
 /* The context in which code is printed. A function that needs a different context for a part of
  * its code passes on a modified copy. */
@@ -256,8 +259,10 @@ struct emit_value {
 void emit_store(struct emit *, const struct emit_context *, const struct ir_expr *target,
                 const struct emit_value *);
 /* Truncates the value at `from` in `expr` to a type, unless its range already fits. */
-void emit_fit(struct emit *, size_t from, struct ir_range, const struct ir_type *,
-              const void *key);
+void emit_fit(struct emit *, const struct emit_context *, size_t from, struct ir_range,
+              const struct ir_type *, const void *key);
+/* Prints the statement that records the cut of `key` with a value, as the body of an `if`. */
+void emit_cut(struct emit *, const struct emit_context *, const void *key, const char *value);
 void emit_assign(struct emit *, const struct emit_context *, const struct ir_effect *);
 
 /* ---- c_calls.c ---- */

@@ -152,6 +152,8 @@ static void add_parts(const struct outcome *run, struct parts p, const char *dea
   add_rest(list, named);
   if (p.faults)
     add_item(list, "model errors");
+  if (p.faults && ts_notes(run->system)->forbids_overflow)
+    add_item(list, "overflow");
 }
 
 /* NULL if no search has looked for them. */

@@ -8,6 +8,7 @@
 #include "report/outcome.h"
 #include "report/result/abstracted.h"
 #include "report/result/activities.h"
+#include "report/result/cuts.h"
 #include "report/result/expected.h"
 #include "report/result/fairness.h"
 #include "report/result/plan.h"
@@ -467,6 +468,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   write_costs(&json, run, f);
   unreached_write(&json, run);
   vacuous_write(run, &json);
+  cuts_write(run, &json);
   expected_write(run, &json);
   profile_write(run, &json);
   json_put_string(&json, "limit",

@@ -54,7 +54,8 @@ struct ir_expr *lower_binary(struct promela_lower *l, enum ir_expr_kind kind, st
   if ((a->kind == IR_CONST && ir_decides(kind, true, a->value, &value)) ||
       right_decides(l, kind, a, b, &value))
     return lower_constant(l, value, span);
-  if (a->kind == IR_CONST && b->kind == IR_CONST && ir_fold(kind, a->value, b->value, &value))
+  if (a->kind == IR_CONST && b->kind == IR_CONST &&
+      ir_fold_noting(&l->ir, span, kind, (int32_t[]){a->value, b->value}, &value))
     return lower_constant(l, value, span);
   struct ir_expr *e = lower_new(l, kind, span);
   e->a = a;

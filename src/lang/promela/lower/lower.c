@@ -183,6 +183,7 @@ static void init_model(struct promela_lower *l, const struct language_options *o
   ir->has_instances = true;
   ir->lossy = o->sends_may_lose;
   ir->end_needs_empty = o->end_needs_empty;
+  ir_note_misfit(ir, l->model->misfit);
   lower_features(l);
   if (l->model->uses_c_code)
     ir->embedded = ARENA_NEW(l->arena, struct ir_embedded);

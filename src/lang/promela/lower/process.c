@@ -116,7 +116,8 @@ static struct ir_edge *push_step(struct process_builder *m, uint32_t from,
 static void push_inside(struct process_builder *m, uint32_t from,
                         const struct flow_node *origin) {
   struct ir_edge *edge = push_step(m, from, origin);
-  if (edge->guard != NULL && edge->guard->kind == IR_ELSE)
+  edge->is_else = edge->guard != NULL && edge->guard->kind == IR_ELSE;
+  if (edge->is_else)
     edge->guard = NULL;
 }
 

@@ -138,6 +138,7 @@ static void warn_of_truncation(struct promela_lower *l, const struct promela_var
     if (l->truncated.at[i] == v)
       return;
   *ARENA_PUSH(l->arena, &l->truncated) = v;
+  ir_note_misfit(&l->ir, span);
   diag_warning(l->diag, span, "%d does not fit in %s: it is truncated to %d", value, type->name,
                ir_truncate(value, type->bits, type->is_signed));
 }

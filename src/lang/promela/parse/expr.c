@@ -342,6 +342,7 @@ static struct promela_expr *parse_unary(struct promela_parser *p) {
   for (uint32_t i = 0; i < n; i++)
     promela_advance(p);
   const char *operand = promela_at(p, PROMELA_T_NAME) ? NULL : p->token.text;
+  p->negated = kind == PROMELA_NEG ? p->token.text : NULL;
   struct promela_expr *a =
       kind >= PROMELA_ALWAYS ? parse_binary(p, STATE_PRECEDENCE) : parse_unary(p);
   p->depth--;

@@ -146,6 +146,7 @@ struct promela_parser {
   struct arena *arena, *tree; /* the model's arenas */
   struct diag *diag;
   struct promela_model *model;
+  const char *negated; /* the text of the token after the latest unary minus */
 
   /* stream.c */
   struct promela_tokens text;

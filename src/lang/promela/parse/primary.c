@@ -21,10 +21,18 @@ static struct promela_expr *parse_number(struct promela_parser *p) {
                    "numbers are written with decimal digits; a name does not begin with one");
     return NULL;
   }
+  const bool is_huge = errno != 0 || value > UINT32_MAX;
+  const bool fits = value <= INT32_MAX + (token.text == p->negated ? 1LL : 0);
+  const int32_t kept = (int32_t)(uint32_t)(uint64_t)value;
   promela_advance(p);
-  if (errno != 0 || value > UINT32_MAX)
+  if (is_huge)
     diag_warning(p->diag, token.position.span, "this number does not fit in 32 bits");
-  return promela_number(p, (int32_t)(uint32_t)(uint64_t)value, token.position);
+  else if (!fits)
+    diag_warning(p->diag, token.position.span, "%lld does not fit in int: it becomes %d", value,
+                 (int)kept);
+  if (!fits && p->model->misfit.source == NULL)
+    p->model->misfit = token.position.span;
+  return promela_number(p, kept, token.position);
 }
 
 /* character: 'c' | '\n' and the like. `escapes` holds pairs of a letter and the character that

@@ -106,7 +106,7 @@ static const char **sent_values(struct emit *e, const struct emit_context *in,
       emit_spill(e, from);
       whole[i] = text_since(e, from);
     }
-    emit_fit(e, from, ir_range(o->value[i]), c->field[i], o->value[i]);
+    emit_fit(e, in, from, ir_range(o->value[i]), c->field[i], o->value[i]);
     emit_spill(e, from);
     value[i] = text_since(e, from);
     emit_drop(e, from);

@@ -183,7 +183,7 @@ static void run(struct emit *e, const struct emit_context *in, const struct ir_e
   snprintf(head, sizeof head, "uint32_t x%u = ", label);
   emit_statement(e, head, from, ");");
   snprintf(head, sizeof head, "x%u", label);
-  if (p->n_starts)
+  if (p->n_starts > 0 || e->model->forbids_overflow)
     emit_check_fault(e, in, head);
   else
     emit_line(e, "(void)%s;", head);

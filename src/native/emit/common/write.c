@@ -22,18 +22,60 @@ void emit_begin_event(struct emit *e) {
 
 /* ---- truncation ---- */
 
-/* Prints code that reports, through cut(), a value that does not fit its type. cut() keeps the
- * first such value of each assignment, for the user. `key` identifies the assignment, so that
- * it has one number even if it is printed several times. */
-static void record_truncation(struct emit *e, struct pending *value, const struct ir_type *type,
-                              const void *key) {
-  struct ir_range r = ir_type_range(type);
-  uint32_t number = emit_number(e, key, IR_TRUNCATION);
+/* The function of a loop gets its first number as an argument, so that equal loops share it. */
+void emit_cut(struct emit *e, const struct emit_context *in, const void *key,
+              const char *value) {
+  const uint32_t number = emit_number(e, key, IR_TRUNCATION);
+  struct emit_registers *loop = in->registers;
+  e->helpers |= EMIT_CUT;
+  if (loop == NULL) {
+    emit_line(e, "  cut(run, %uu, %s);", number, value);
+    return;
+  }
+  loop->first_cut = loop->has_cut ? loop->first_cut : number;
+  loop->has_cut = true;
+  emit_line(e, "  cut(run, place[%d] + %uu, %s);", EMIT_PLACE_CUT, number - loop->first_cut,
+            value);
+}
+
+/* Prints the test of a value that may not fit. `key` identifies the assignment, so that it has
+ * one number even if it is printed several times. */
+static void test_fit(struct emit *e, const struct emit_context *in, struct pending *value,
+                     struct ir_range r, const void *key) {
+  char misfit[80];
   emit_spill(e, value->from);
   const char *t = e->expr.failed ? "0" : e->expr.at + value->from;
-  emit_line(e, "if (%s < %d || %s > %d)", t, (int)r.low, t, (int)r.high);
-  emit_line(e, "  cut(run, %uu, %s);", number, t);
-  e->helpers |= EMIT_CUT;
+  if (r.low == 0)
+    snprintf(misfit, sizeof misfit, "(uint32_t)%s > %du", t, (int)r.high);
+  else
+    snprintf(misfit, sizeof misfit, "%s < %d || %s > %d", t, (int)r.low, t, (int)r.high);
+  if (e->model->forbids_overflow) {
+    emit_check(e, in, emit_number(e, key, IR_MISFIT), "%s", misfit);
+  } else {
+    emit_line(e, "if (%s)", misfit);
+    emit_cut(e, in, key, t);
+  }
+}
+
+/* Appends the result of an operation on ints, and prints the test whether it has wrapped. */
+static void test_result(struct emit *e, const struct emit_context *in,
+                        const struct ir_expr *x) {
+  const char *sign = ir_operators[x->kind].spelling;
+  const size_t from = e->expr.length;
+  char a[24], b[24];
+  emit_spill_operand(e, in, x->a, a, sizeof a);
+  if (x->b->kind == IR_CONST && x->b->value > 0)
+    snprintf(b, sizeof b, "%d", (int)x->b->value);
+  else
+    emit_spill_operand(e, in, x->b, b, sizeof b);
+  text_printf(&e->expr, "(int32_t)((uint32_t)%s %s (uint32_t)%s)", a, sign, b);
+  emit_spill(e, from);
+  const char *t = e->expr.failed ? "0" : e->expr.at + from;
+  if (x->b->kind == IR_CONST && x->b->value > 0 && x->kind != IR_MUL)
+    emit_line(e, "if (%s %s %s)", t, x->kind == IR_ADD ? "<" : ">", a);
+  else
+    emit_line(e, "if ((int64_t)%s %s %s != %s)", a, sign, b, t);
+  emit_cut(e, in, x, t);
 }
 
 static void truncate_value(struct emit *e, struct pending *value, const struct ir_type *type) {
@@ -56,13 +98,13 @@ static void truncate_value(struct emit *e, struct pending *value, const struct i
   text_puts(&e->expr, tail);
 }
 
-static void fit(struct emit *e, struct pending *value, const struct ir_type *type,
-                const void *key) {
+static void fit(struct emit *e, const struct emit_context *in, struct pending *value,
+                const struct ir_type *type, const void *key) {
   struct ir_range r = ir_type_range(type);
   if (!ir_may_truncate(value->range, type))
     return;
-  if (e->numbering.faults.lists_truncations)
-    record_truncation(e, value, type, key);
+  if (e->numbering.faults.lists_truncations || e->model->forbids_overflow)
+    test_fit(e, in, value, r, key);
   truncate_value(e, value, type);
   value->range = r;
 }
@@ -124,7 +166,7 @@ static void store(struct emit *e, const struct emit_context *in, const struct ir
     target = target->b;
   }
   const struct ir_variable *v = target->variable;
-  fit(e, &value, v->type, target);
+  fit(e, in, &value, v->type, target);
   if (in->mover > 0)
     emit_spill(e, value.from);
   size_t index = e->expr.length;
@@ -151,16 +193,19 @@ void emit_store(struct emit *e, const struct emit_context *in, const struct ir_e
   store(e, in, target, pending);
 }
 
-void emit_fit(struct emit *e, size_t from, struct ir_range range, const struct ir_type *type,
-              const void *key) {
+void emit_fit(struct emit *e, const struct emit_context *in, size_t from, struct ir_range range,
+              const struct ir_type *type, const void *key) {
   struct pending value = {from, range};
-  fit(e, &value, type, key);
+  fit(e, in, &value, type, key);
 }
 
 void emit_assign(struct emit *e, const struct emit_context *in,
                  const struct ir_effect *effect) {
   struct pending value = {e->expr.length, ir_range(effect->value)};
-  emit_bare(e, in, effect->value);
+  if (e->numbering.faults.lists_truncations && ir_may_wrap_int(effect))
+    test_result(e, in, effect->value);
+  else
+    emit_bare(e, in, effect->value);
   store(e, in, effect->target, value);
 }
 
@@ -199,7 +244,7 @@ static struct pending *sent_values(struct emit *e, const struct emit_context *in
     const struct ir_expr *x = sender->value[i];
     value[i] = (struct pending){e->expr.length, ir_range(x)};
     emit_bare(e, in, x);
-    fit(e, &value[i], c->field[i], x);
+    fit(e, in, &value[i], c->field[i], x);
     if (sender->n_values > 1)
       emit_spill(e, value[i].from);
   }

@@ -2,7 +2,7 @@
  *
  * The calls of an inline have equal loops, which share one function. So its text has only the
  * differences between the numbers of statements and locations, and no numbers of faults. The
- * parameter `place` points to the rest: the loop's first statement, its first location, and the
+ * parameter `place` points to the rest: the loop's first cut, statement and location, and the
  * offset of each scalar variable. The function returns the location that it has reached, as
  * such a difference.
  */
@@ -18,7 +18,7 @@
 #include <string.h>
 #include <xxhash.h>
 
-enum { PLACE_STATEMENT, PLACE_LOCATION, PLACE_VARIABLES };
+enum { PLACE_STATEMENT = EMIT_PLACE_CUT + 1, PLACE_LOCATION, PLACE_VARIABLES };
 
 struct call {
   uint32_t function, place; /* the latter is an index into the template's table */
@@ -108,6 +108,9 @@ static void print_location(struct loop *l, uint32_t last) {
   in.escape.omits_fault = true;
   emit_line(e, "at%u:", location - l->first_location);
   emit_line(e, "here = %u;", location - l->first_location);
+  if (c->process->location[location].flags & IR_IN_DSTEP)
+    emit_passed_options(e, &in, c->sorted + c->first[location],
+                        c->first[location + 1] - c->first[location]);
   for (uint32_t i = c->first[location]; i <= last; i++) {
     const struct ir_edge *edge = c->sorted[i];
     const size_t from = e->expr.length;
@@ -248,6 +251,7 @@ static void add_loop(struct emit *e, struct loop_code *c, const uint32_t *edge, 
   call->function = define_function(&l);
   call->place = c->place.n;
   call->first_location = l.first_location;
+  *ARENA_PUSH(e->arena, &c->place) = l.registers.first_cut;
   *ARENA_PUSH(e->arena, &c->place) =
       e->numbering.statement[c->process->index] + l.first_statement;
   *ARENA_PUSH(e->arena, &c->place) = l.first_location;

@@ -105,7 +105,7 @@ bool loops_can_test(const struct ir_edge *e) {
 
 /* A step that fails is left to the ordinary code, so it must not have written anything by then.
  * A print without a monitor has an effect only on a trace. */
-static bool has_simple_effects(const struct ir_edge *e) {
+static bool has_simple_effects(const struct ir_model *m, const struct ir_edge *e) {
   for (uint32_t i = 0; i < e->n_effects; i++) {
     const struct ir_effect *effect = &e->effect[i];
     if (effect->kind == IR_PRINT && effect->text != NULL && effect->target == NULL)
@@ -113,8 +113,8 @@ static bool has_simple_effects(const struct ir_edge *e) {
     if ((effect->kind != IR_ASSIGN && effect->kind != IR_ASSERT) ||
         !is_simple(effect->target) || !is_simple(effect->value))
       return false;
-    if (i > 0 && (effect->kind == IR_ASSERT || ir_may_fail(effect->target) ||
-                  ir_may_fail(effect->value)))
+    if (i > 0 && (effect->kind == IR_ASSERT || m->forbids_overflow ||
+                  ir_may_fail(effect->target) || ir_may_fail(effect->value)))
       return false;
   }
   return true;
@@ -126,7 +126,8 @@ static bool has_further_rules(const struct ir_model *m, const struct ir_process 
 }
 
 /* By edge: true if the function of a simple loop could select and execute it. */
-static bool *find_simple_edges(struct arena *arena, const struct ir_process *p) {
+static bool *find_simple_edges(const struct ir_model *m, const struct ir_process *p) {
+  struct arena *arena = m->arena;
   const struct ir_edge **sorted = ir_edges_in_order(arena, p);
   bool *is_simple_edge = ARENA_ARRAY(arena, p->n_edges, bool);
   bool can_select = true; /* the edge and those before it at its location can be tested */
@@ -134,7 +135,7 @@ static bool *find_simple_edges(struct arena *arena, const struct ir_process *p) 
     const struct ir_edge *e = sorted[i];
     const bool is_first = i == 0 || sorted[i - 1]->from != e->from;
     can_select = (is_first || can_select) && loops_can_test(e);
-    is_simple_edge[e - p->edge] = can_select && has_simple_effects(e);
+    is_simple_edge[e - p->edge] = can_select && has_simple_effects(m, e);
   }
   return is_simple_edge;
 }
@@ -190,7 +191,7 @@ static void extend_to_calls(struct arena *arena, const struct ir_process *p,
 
 const uint32_t *loops_find_simple(const struct ir_model *m, const struct ir_process *p,
                                   const struct numbering_step *step) {
-  const bool *is_simple_edge = find_simple_edges(m->arena, p);
+  const bool *is_simple_edge = find_simple_edges(m, p);
   bool *is_included = ARENA_ARRAY(m->arena, p->n_edges, bool);
   for (uint32_t k = 0; k < p->n_edges; k++)
     is_included[k] = is_simple_edge[k] && step[k].is_deterministic &&

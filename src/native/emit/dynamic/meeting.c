@@ -91,6 +91,18 @@ bool emit_excludes_rest(const struct ir_edge *const *edge, uint32_t n) {
   return true;
 }
 
+bool emit_may_overlap(const struct ir_edge *const *edge, uint32_t n) {
+  enum { MAX_OPTIONS = 256 };
+  for (uint32_t i = 0; i < n; i++)
+    for (uint32_t k = 0; k < i && !edge[i]->is_else; k++) {
+      uint32_t work = MAX_OPERANDS;
+      if (n > MAX_OPTIONS ||
+          (!edge[k]->is_else && !contradict(edge[k]->guard, edge[i]->guard, &work)))
+        return true;
+    }
+  return false;
+}
+
 static bool has_rendezvous(const struct ir_model *m) {
   for (uint32_t i = 0; i < m->n_channels; i++)
     if (m->channel[i]->capacity == 0)

@@ -336,6 +336,8 @@ static void inner_case(struct emit *e, struct steps *f, uint32_t location, uint3
   uint32_t fault = emit_number(e, at, IR_FAULT);
   struct case_head head = open_case(e, f->fold, location);
   loop_code_print_call(e, f->loops, location);
+  const struct emit_context in = emit_context("row", "row");
+  emit_passed_options(e, &in, sorted + i, end - i);
   for (uint32_t k = i; k < end; k++) {
     struct emit_step s = {.process = p,
                           .edge = sorted[k],

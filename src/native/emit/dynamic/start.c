@@ -48,7 +48,8 @@ static void start_variable(struct emit *e, const struct ir_variable *v) {
 
 /* Prints the assignment of argument i to its parameter, truncated to the parameter's
  * type. */
-static void start_parameter(struct emit *e, const struct ir_variable *v, uint32_t i) {
+static void start_parameter(struct emit *e, const struct emit_context *in,
+                            const struct ir_variable *v, uint32_t i) {
   const size_t from = e->expr.length;
   if (v->is_const || !v->length)
     return;
@@ -56,7 +57,7 @@ static void start_parameter(struct emit *e, const struct ir_variable *v, uint32_
     text_printf(&e->expr, "a%u", i);
   else
     text_printf(&e->expr, "more[%u]", i - EMIT_MAX_ARGUMENTS);
-  emit_fit(e, from, ir_type_range(NULL), v->type, v);
+  emit_fit(e, in, from, ir_type_range(NULL), v->type, v);
   store_bytes(e, ir_type_bytes(v->type), v->offset, e->expr.failed ? "0" : e->expr.at + from);
   emit_drop(e, from);
 }
@@ -113,7 +114,7 @@ static void print_start(struct emit *e, const struct ir_process *p) {
   for (uint32_t i = p->n_parameters; i < p->n_variables; i++)
     start_variable(e, p->variable[i]);
   for (uint32_t i = 0; i < p->n_parameters; i++)
-    start_parameter(e, p->variable[i], i);
+    start_parameter(e, &in, p->variable[i], i);
   start_channels(e, p);
   emit_effect_list(e, &in, p->start, p->n_starts);
   emit_line(e, "return TS_NONE;");

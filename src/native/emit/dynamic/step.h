@@ -34,11 +34,16 @@ struct emit_step { /* the edge being printed */
 const bool *emit_meetings(const struct ir_model *, const struct ir_process *, bool hands_over);
 /* True if the other n - 1 edges need not be tried once edge[0] is executable. */
 bool emit_excludes_rest(const struct ir_edge *const *edge, uint32_t n);
+/* False if no two of the n edges of a location inside a d_step can be executable together. */
+bool emit_may_overlap(const struct ir_edge *const *edge, uint32_t n);
 
 /* determinism.c: if `is_deterministic` is set, these print the check that no earlier edge was
  * executable. The first goes before a step, and the second after a rendezvous offer. */
 void emit_sole_step(struct emit *, const struct emit_context *, const struct emit_step *);
 void emit_sole_offer(struct emit *, const struct emit_step *);
+/* Prints the tests that record each executable option of a d_step after the first. */
+void emit_passed_options(struct emit *, const struct emit_context *,
+                         const struct ir_edge *const *edge, uint32_t n);
 
 /* successor.c: the C text for the mask of the components that an edge is
  * statically known to change. */
