@@ -362,7 +362,7 @@ static uint32_t initial_fault(const struct ir_model *model, const struct ts *ts,
   bool may_fail = false;
   for (uint32_t i = 0; i < model->n_active && model->has_instances; i++)
     for (uint32_t k = 0; k < model->active[i]->n_starts; k++)
-      may_fail |= ir_may_fail(model->active[i]->start[k].value);
+      may_fail |= model->forbids_overflow || ir_may_fail(model->active[i]->start[k].value);
   for (*start = 0; may_fail && *start < ts->shape->n_initial; ++*start) {
     choose_start(ts, *start, memset(row, 0, ts_stride(ts->shape)));
     fault = ts_code(ts)->initial(ts, NATIVE_INITIAL_FAULT, (uint8_t *)row);

@@ -6,10 +6,10 @@
 
 #include "report/trail/trailfile.h"
 
-/* Prepared before the search, because there may be no memory afterwards. */
 /* How a trail records the one value of --property that changes the model. */
 #define RERUN_NO_OVERFLOW "property=no-overflow"
 
+/* Prepared before the search, because there may be no memory afterwards. */
 struct rerun {
   const struct loaded *loaded;
   const char *trail_path, *trail_command;

@@ -4,7 +4,7 @@
  * properties, then each of its claims, then its accept labels.
  *
  * A claim stops following runs that cannot violate it, so its search may miss safety errors.
- * With --ltl or --invariant a safety search is therefore implied.
+ * With --ltl, --invariant or --property no-overflow a safety search is therefore implied.
  */
 #include "driver/plan/plan.h"
 #include "driver/load/claim_names.h"
@@ -327,7 +327,8 @@ static bool implies_safety(struct plan *p) {
     return true;
   if (p->n_invariants == 0 && !may_be_unsafe(p->loaded))
     return false;
-  const bool is_asked = p->n_invariants > 0 || p->config->properties.formulas.is_given;
+  const bool is_asked = p->n_invariants > 0 || p->config->properties.formulas.is_given ||
+                        p->loaded->how.forbids_overflow;
   bool counts = is_asked; /* a never claim that can block excludes runs from the check */
   for (uint32_t i = 0; i < p->n_tasks; i++) {
     if (p->task[i].claim == TS_NONE)

@@ -73,6 +73,25 @@ def check_overflow_is_a_violation(t):
             *FORBID, status=1)
 
 
+def check_no_reduction_hides_an_overflow(t):
+    """Nothing reads the variable that overflows."""
+    for text in [process("byte y = _pid + 256; skip"), process("r!x", "proctype Q() { byte y; r?y } init { run Q() }"),
+                 process("run Q(x)", "proctype Q(int n) { byte y = n; skip }"), process("byte y; select(y : 250 .. x)"),
+                 process("byte y; d_step { do :: x > 0 -> x--; y++ :: else -> break od; skip }"),
+                 process("byte a[2]; atomic { a[x % 2] = x; a[0] = 0 }"), process("y = x", "hidden byte y"),
+                 process("bit y; y = run Q(); y = run Q()", "proctype Q() { end: false }")]:
+        t.file("m.pml", "int x = 300; chan r = [0] of {int};\n" + text)
+        for way in WAYS[1:]:
+            assert "overflow" in t.check("m.pml", *FORBID, *way, "--force", status=1)["error"]["message"], (text, way)
+
+
+def check_a_claim_hides_no_overflow(t):
+    t.file("m.pml", process("x = 200; x = x + 100", "byte x") + "never { x == 7 }")
+    t.check("m.pml", "--claim", "never_0")
+    t.check("m.pml", "--claim", "never_0", *FORBID, status=1)
+    t.check("m.pml", "--property", "acceptance,no-overflow", status=1)
+
+
 def check_a_constant_that_overflows(t):
     assert "3000000000 does not fit in int" in t.run("check", t.file("m.pml", process("skip", "int x = 3000000000"))).stderr
     assert t.run("check", t.file("m.pml", process("x++", "int x = -2147483648")), *FORBID).stderr == ""
