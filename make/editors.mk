@@ -9,7 +9,7 @@
 EXTENSION = editors/vscode
 
 $(EXTENSION)/node_modules: $(EXTENSION)/package-lock.json
-	@command -v npm >/dev/null || { echo "make vscode needs Node.js 20 and npm; please install them." >&2; exit 1; }
+	@command -v npm >/dev/null || { echo "make vscode needs Node.js 26 and npm; please install them." >&2; exit 1; }
 	@cd $(EXTENSION) && npm ci --no-audit --no-fund && touch node_modules
 
 lint-vscode: $(EXTENSION)/node_modules

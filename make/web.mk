@@ -8,7 +8,7 @@
 .PHONY: web lint-web check-web check-web-all
 
 web/node_modules: web/package-lock.json
-	@command -v npm >/dev/null || { echo "make web needs Node.js 20 and npm; please install them." >&2; exit 1; }
+	@command -v npm >/dev/null || { echo "make web needs Node.js 26 and npm; please install them." >&2; exit 1; }
 	@cd web && npm ci --no-audit --no-fund && touch node_modules
 
 web: setup-build web/node_modules

@@ -1,7 +1,8 @@
 import js from "@eslint/js";
+import { defineConfig } from "eslint/config";
 import ts from "typescript-eslint";
 
-export default ts.config({ ignores: ["out"] }, js.configs.recommended, {
+export default defineConfig({ ignores: ["out"] }, js.configs.recommended, {
   files: ["src/**/*.ts"],
   extends: [ts.configs.strictTypeChecked],
   languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },

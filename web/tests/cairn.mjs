@@ -3,10 +3,9 @@
 //     node web/tests/cairn.mjs MODEL [OPTION...]
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { runProgram } from "../../build-web/program.mjs";
 
-export const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+export const ROOT = join(import.meta.dirname, "../..");
 export const NATIVE = join(ROOT, "build/cairn");
 const module = await WebAssembly.compile(readFileSync(join(ROOT, "build-web/web/cairn.wasm")));
 
@@ -27,7 +26,7 @@ export function filesOf(path) {
   return files;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const [model, ...options] = process.argv.slice(2);
   const { status, failure, output, messages } = await wasm(["check", basename(model), ...options], filesOf(model));
   process.stderr.write(messages + (failure ? `${failure}\n` : ""));

@@ -1,12 +1,7 @@
 // Which files a link holds. This needs neither the WebAssembly build nor a browser.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
-import { build } from "esbuild";
-
-const entryPoints = [fileURLToPath(new URL("../src/includes.ts", import.meta.url))];
-const { outputFiles: [bundle] } = await build({ entryPoints, bundle: true, format: "esm", write: false });
-const { withoutUnused } = await import(`data:text/javascript,${encodeURIComponent(bundle.text)}`);
+import { withoutUnused } from "../src/includes.ts";
 
 const OTHERS = {
   "notes.txt": "#include \"n.h\"", "n.h": "#define NEXT \"lib/c.h\"", "lib/a.h": "#include \"../n.h\"\n#include \"a.h\"",
