@@ -193,12 +193,17 @@ static bool is_cut(const struct attempt *a) {
          limit != SEARCH_ANSWERED && limit != SEARCH_STEP_LIMIT;
 }
 
+/* May be NULL. */
+static struct profile *profile_of(const struct attempt *a) {
+  return a->descent.profile != NULL ? a->descent.profile : a->variant->profile;
+}
+
 /* The largest search, or the largest that ended at a limit; or NULL. */
 static const struct attempt *choose_largest(const struct job_tasks *tasks) {
   const struct attempt *best = NULL;
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
     const struct attempt *a = is_reported(tasks, i) ? tasks->at[i].attempt : NULL;
-    if (a != NULL && a->variant->profile != NULL &&
+    if (a != NULL && profile_of(a) != NULL &&
         (best == NULL ||
          (is_cut(a) != is_cut(best) ? is_cut(a) : a->result.work > best->result.work)))
       best = a;
@@ -213,7 +218,7 @@ static struct outcome_profile choose_profile(const struct job_tasks *tasks) {
   if (best == NULL || !(p.is_cut || p.is_requested))
     return p;
   const struct loaded *l = best->variant->loaded;
-  p.table = profile_rank(best->variant->profile, p.is_cut && !loaded_runs_c(l) ? l->ts : NULL);
+  p.table = profile_rank(profile_of(best), p.is_cut && !loaded_runs_c(l) ? l->ts : NULL);
   return p;
 }
 
