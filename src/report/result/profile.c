@@ -140,7 +140,8 @@ void profile_print(const struct outcome *run, FILE *out) {
   }
   const bool is_sample = t->samples < t->states;
   fprintf(out, "profile     distinct values in %s%s states%s\n",
-          is_sample ? "a sample of " : "", is_sample ? number_grouped(t->samples).at : "all",
+          is_sample ? "a sample of " : "",
+          is_sample ? number_grouped(t->samples).at : "all visited",
           n < t->n ? "; --profile lists all" : "");
   for (uint32_t i = 0; i < n; i++) {
     const struct value_name name = label_of(&t->row[i]), place = place_of(&t->row[i]);
@@ -154,12 +155,13 @@ void profile_print(const struct outcome *run, FILE *out) {
 
 /* ---- advice ---- */
 
-#define ON_CLOCKS " (see docs/tasks/patterns.md#timers)"
+#define ON_CLOCKS "docs/tasks/patterns.md#timers"
 
 /* Sentences, the most useful first. */
 struct remarks {
   uint32_t n;
   char text[2][2 * VALUE_NAME + 3 * ADVICE_COLUMNS];
+  const char *see[2]; /* a part of the manual, or NULL */
 };
 
 __attribute__((format(printf, 2, 3))) static void remark(struct remarks *r, const char *format,
@@ -180,9 +182,8 @@ static bool stands_out(const struct profile_row *row) {
  * states. The contents of an array also multiply with the interleavings, so these come first.
  */
 static bool dominates(const struct profile_table *t, const struct profile_row *row) {
-  const double values = row->is_bounded && row->kind == PROFILE_VARIABLE
-                            ? (double)(row->high - row->low)
-                            : (double)row->values;
+  const bool counts = (row->is_counter || row->is_bounded) && row->kind == PROFILE_VARIABLE;
+  const double values = (double)(counts ? row->span : row->values);
   return row->trend >= PROFILE_EXHAUSTED ||
          (row->kind != PROFILE_ARRAY && values * values >= (double)t->states);
 }
@@ -191,17 +192,19 @@ static void advise_on_row(struct remarks *r, const struct profile_row *row) {
   const struct value_name name =
       label_of(row->is_bounded && row->follows != NULL ? row->follows : row);
   const char *also = r->n > 0 ? "or " : "";
+  if (row->trend == PROFILE_GROWING ||
+      (row->is_bounded && row->kind != PROFILE_CHANNEL && r->n == 0))
+    r->see[r->n] = ON_CLOCKS;
   if (row->kind == PROFILE_CHANNEL)
     remark(r,
            row->high > 1 ? "%slower the capacity of %s, or send fewer different messages"
                          : "%ssend fewer different messages on %s",
            also, name.at);
   else if (row->trend >= PROFILE_EXHAUSTED)
-    remark(r, "%s %s; bound it%s", name.at,
-           row->trend == PROFILE_GROWING ? "is still growing" : "fills its type",
-           row->trend == PROFILE_GROWING ? ON_CLOCKS : "");
+    remark(r, "%s %s; bound it", name.at,
+           row->trend == PROFILE_GROWING ? "is still growing" : "fills its type");
   else if (row->is_bounded)
-    remark(r, "%slower the model's bound on %s%s", also, name.at, r->n > 0 ? "" : ON_CLOCKS);
+    remark(r, "%slower the model's bound on %s", also, name.at);
   else if (row->kind == PROFILE_ARRAY)
     remark(r, "%sshorten %s, or reset its elements after their use", also, name.at);
   else
@@ -280,11 +283,11 @@ static void advise_on_handlers(struct remarks *r, const struct outcome *run) {
   }
 }
 
-uint32_t profile_advise(const struct outcome *run, uint32_t max_lines, FILE *out) {
+static struct remarks advice_of(const struct outcome *run) {
   const struct profile_table *t = &run->profile.table;
   struct remarks r = {0};
   if (t->n == 0 || !run->profile.is_cut)
-    return 0;
+    return r;
   const bool row_leads = stands_out(t->row) && dominates(t, t->row);
   if (row_leads)
     advise_on_row(&r, t->row);
@@ -294,10 +297,19 @@ uint32_t profile_advise(const struct outcome *run, uint32_t max_lines, FILE *out
     advise_on_row(&r, t->row);
   if (r.n == 0 && t->states >= MANY_STATES)
     remark(&r, "no declaration stands out; use fewer processes or smaller constants");
+  return r;
+}
+
+uint32_t profile_advise(const struct outcome *run, uint32_t max_lines, FILE *out) {
+  struct remarks r = advice_of(run);
   uint32_t lines = 0;
-  for (uint32_t i = 0; i < r.n; i++)
+  for (uint32_t i = 0; i < r.n; i++) {
+    const size_t n = strlen(r.text[i]);
+    if (r.see[i] != NULL)
+      snprintf(r.text[i] + n, sizeof r.text[i] - n, " (see %s)", r.see[i]);
     if (i == 0 || lines + print_remark(r.text[i], false, NULL) <= max_lines)
       lines += print_remark(r.text[i], i == 0, out);
+  }
   return lines;
 }
 
@@ -341,6 +353,15 @@ void profile_write(const struct outcome *run, struct json *json) {
   json_open_array(json, "rows", false);
   for (uint32_t i = 0; i < t->n && (i < FIRST_ROWS || run->profile.is_requested); i++)
     write_row(run, &t->row[i], json);
+  json_close_array(json);
+  const struct remarks advice = advice_of(run);
+  json_open_array(json, "advice", false);
+  for (uint32_t i = 0; i < advice.n; i++) {
+    json_open_object(json, NULL, true);
+    json_put_string(json, "text", advice.text[i]);
+    json_put_string(json, "see", advice.see[i]);
+    json_close_object(json);
+  }
   json_close_array(json);
   json_close_object(json);
 }

@@ -7,7 +7,8 @@
  * Trends come from snapshots, which are taken whenever the states have doubled. The older of
  * the last two is from between a quarter and a half of the search. A breadth-first search may
  * have raised a counter only a few times by then. A short random walk, which goes much deeper,
- * tells that from a small variable.
+ * tells that from a small variable. The walk also shows that a counter is still growing if a
+ * depth-first probe has raised it, and other searches have had all the time since.
  */
 #include "ts/describe/profile.h"
 
@@ -39,7 +40,10 @@ enum {
   WALK_GAP = 7, /* steps between two states that it looks at */
   MAX_TICKS = 16,
   MANY_VALUES = 100, /* so many, or 1/16 of the span, show a counter and not a set of bits */
-  FEW_VALUES = 10    /* show no trend */
+  FEW_VALUES = 10,   /* show no trend */
+  MANY_RECORDS = 32, /* random values extend the range of a walk less often */
+  BYTE_VALUES = 256,
+  RESIDUES = 251 /* a prime, so that a counter takes all of them, whatever its step */
 };
 
 /* One instance of a row. */
@@ -49,17 +53,24 @@ struct part {
   uint32_t row;
 };
 
+/* The least and the greatest value, and a gap between them that has none. The gap keeps a
+ * marker, such as 255 for "nobody", from making the range seem wide. */
+struct range {
+  int64_t low, high, gap_low, gap_high; /* the gap excludes its ends */
+  bool has_values;
+};
+
 struct snapshot {
-  uint64_t values, span;
+  uint64_t values, span, extent;
 };
 
 struct tally {
-  uint32_t *hash, n; /* ascending; NULL: the bitmap is used */
-  uint64_t bitmap[4];
+  uint32_t *hash, n;  /* ascending; NULL: the bitmap counts the values */
+  uint64_t bitmap[4]; /* else it has the residues of the elements */
+  struct range sampled, walked;
   struct snapshot earlier[2];    /* the older first */
   bool is_walked;                /* the random walk watches it */
-  int64_t low, high;             /* the range that the random walk has found */
-  uint32_t records, last_record; /* how often the walk has extended it; its last such step */
+  uint32_t records, last_record; /* how often the walk has widened its range; the last step */
 };
 
 struct profile {
@@ -77,6 +88,33 @@ struct profile {
   uint32_t *sketches;
   struct midway *midway; /* may be NULL */
 };
+
+/* ---- ranges ---- */
+
+static uint64_t extent_of(const struct range *r) {
+  return r->has_values ? (uint64_t)(r->high - r->low) + 1 : 0;
+}
+
+/* The extent without the gap. A gap may also be due to sampling, so this can only rule growth
+ * out. */
+static uint64_t span_of(const struct range *r) {
+  return r->has_values ? extent_of(r) - (uint64_t)(r->gap_high - r->gap_low - 1) : 0;
+}
+
+/* A value in the gap leaves the larger part of that. */
+static void range_add(struct range *r, int64_t value) {
+  if (!r->has_values)
+    *r = (struct range){value, value, value, value + 1, true};
+  const int64_t from = MIN_OF(value, r->high), to = MAX_OF(value, r->low);
+  if (value > r->gap_low && value < r->gap_high) {
+    *(value - r->gap_low > r->gap_high - value ? &r->gap_high : &r->gap_low) = value;
+  } else if (to - from > r->gap_high - r->gap_low) {
+    r->gap_low = from;
+    r->gap_high = to;
+  }
+  r->low = MIN_OF(value, r->low);
+  r->high = MAX_OF(value, r->high);
+}
 
 /* ---- rows ---- */
 
@@ -135,9 +173,7 @@ static struct profile_row row_of(const struct part *part) {
                                                             : PROFILE_VARIABLE,
                               .capacity = part->channel != NULL ? part->channel->capacity : 0,
                               .has_names = v->values != NULL && !v->is_location &&
-                                           !v->is_unit && part->channel == NULL,
-                              .low = INT64_MAX,
-                              .high = INT64_MIN};
+                                           !v->is_unit && part->channel == NULL};
 }
 
 static bool needs_sketch(const struct profile *p, const struct part *part) {
@@ -237,19 +273,24 @@ static void insert(struct tally *t, uint32_t hash) {
   t->hash[low] = hash;
 }
 
-static uint64_t count_values(const struct tally *t) {
-  uint64_t n = t->n;
+/* A lower bound on the values of a scalar, or of the elements of an array. */
+static uint64_t count_elements(const struct tally *t) {
+  uint64_t n = 0;
   for (uint32_t i = 0; i < 4; i++)
     n += (uint64_t)__builtin_popcountll(t->bitmap[i]);
+  return n;
+}
+
+static uint64_t count_values(const struct tally *t) {
+  uint64_t n = t->hash == NULL ? count_elements(t) : t->n;
   if (t->n == SKETCH)
     n = ((uint64_t)(SKETCH - 1) << 32) / (t->hash[SKETCH - 1] + UINT64_C(1));
   return t->n == SKETCH && n < SKETCH ? SKETCH : n;
 }
 
 static struct snapshot snapshot_of(const struct profile *p, uint32_t i) {
-  const struct profile_row *row = &p->row[i];
-  return (struct snapshot){count_values(&p->tally[i]),
-                           row->low > row->high ? 0 : (uint64_t)(row->high - row->low) + 1};
+  const struct range *r = &p->tally[i].sampled;
+  return (struct snapshot){count_values(&p->tally[i]), span_of(r), extent_of(r)};
 }
 
 static void add_part(struct profile *p, const struct part *part, const uint8_t *state) {
@@ -259,8 +300,9 @@ static void add_part(struct profile *p, const struct part *part, const uint8_t *
   struct tally *t = &p->tally[part->row];
   for (uint32_t i = v->first_slot; i < v->first_slot + v->n_slots; i++) {
     const int64_t value = ts_value(&slot[i], state);
-    row->low = MIN_OF(value, row->low);
-    row->high = MAX_OF(value, row->high);
+    range_add(&t->sampled, value);
+    if (t->hash != NULL)
+      bits_set(t->bitmap, (uint64_t)value % RESIDUES);
     row->has_names &= value >= 0 && value <= UINT8_MAX;
     if (row->has_names)
       bits_set(row->named, (uint64_t)value);
@@ -307,13 +349,11 @@ static void note_step(struct profile *p, const uint8_t *state) {
     const struct ts_variable *v = part->variable;
     struct tally *t = &p->tally[part->row];
     for (uint32_t i = v->first_slot; i < v->first_slot + v->n_slots && t->is_walked; i++) {
-      const int64_t value = ts_value(&p->shape->slot[i], state);
-      const bool is_first = t->records == 0;
-      if ((!is_first && value >= t->low && value <= t->high) ||
-          !ts_slot_exists(p->shape, i, state))
+      const uint64_t before = extent_of(&t->walked);
+      if (ts_slot_exists(p->shape, i, state))
+        range_add(&t->walked, ts_value(&p->shape->slot[i], state));
+      if (extent_of(&t->walked) == before)
         continue;
-      t->low = is_first || value < t->low ? value : t->low;
-      t->high = is_first || value > t->high ? value : t->high;
       t->records++;
       t->last_record = p->steps;
     }
@@ -337,8 +377,10 @@ static void walk(struct profile *p, const struct ts *ts, struct list *next, uint
   batch->tick = tick;
   batch->context = &p->ticks;
   p->ticks = 0;
-  for (uint32_t i = 0; i < p->n_rows; i++)
-    p->tally[i].records = p->tally[i].last_record = 0;
+  for (struct tally *t = p->tally; t < p->tally + p->n_rows; t++) {
+    t->records = t->last_record = 0;
+    t->walked.has_values = false;
+  }
   for (p->steps = 0; p->steps < most && (p->steps < MIN_WALK || p->steps < share); p->steps++) {
     if (length == 0)
       length = ts_code(ts)->initial(ts, 0, memset(state, 0, batch->stride));
@@ -360,10 +402,8 @@ static void settle_doubts(struct profile *p, const struct ts *ts) {
   bool has_doubts = false;
   for (uint32_t i = 0; i < p->n_rows; i++) {
     struct tally *t = &p->tally[i];
-    const uint64_t span = snapshot_of(p, i).span;
-    t->is_walked = span > 1 && p->row[i].kind != PROFILE_PROCESS &&
+    t->is_walked = span_of(&t->sampled) > 1 && p->row[i].kind != PROFILE_PROCESS &&
                    p->row[i].kind != PROFILE_CHANNEL &&
-                   (span < FEW_VALUES || span > t->earlier[0].span) &&
                    p->shape->slot[p->row[i].variable->first_slot].bits >= 4;
     has_doubts |= t->is_walked;
   }
@@ -387,8 +427,8 @@ static bool is_counter(const struct ts_shape *shape, uint32_t slot) {
   return false;
 }
 
-static bool has_only_names(const struct profile_row *row) {
-  return row->has_names && row->high < row->variable->n_values;
+static bool has_only_names(const struct profile *p, uint32_t i) {
+  return p->row[i].has_names && p->tally[i].sampled.high < p->row[i].variable->n_values;
 }
 
 static bool fills_type(uint64_t span, uint32_t bits) {
@@ -402,26 +442,33 @@ static enum profile_trend trend_of(const struct profile *p, uint32_t i) {
   const struct snapshot now = snapshot_of(p, i), then = p->tally[i].earlier[0];
   const uint32_t bits = p->shape->slot[row->variable->first_slot].bits;
   const bool spreads = 20 * now.values > 21 * then.values;
-  const bool is_dense = now.values >= MANY_VALUES || 16 * now.values >= now.span;
+  const bool is_dense = now.values >= MANY_VALUES || 16 * now.values >= now.extent;
   const struct tally *t = &p->tally[i];
-  const uint64_t walked = t->records == 0 ? 0 : (uint64_t)(t->high - t->low) + 1;
+  const uint64_t walked = span_of(&t->walked);
   const bool climbs = 4 * t->last_record > 3 * p->steps || fills_type(walked, bits);
-  const bool is_bounded = walked >= now.span && !climbs;
-  if (climbs && is_dense && t->records >= FEW_VALUES && walked >= now.span + FEW_VALUES)
+  const bool is_bounded = extent_of(&t->walked) >= now.extent && !climbs;
+  if (climbs && is_dense && t->records >= FEW_VALUES && walked >= now.extent + FEW_VALUES)
     return PROFILE_GROWING;
   if (now.values < FEW_VALUES || row->kind == PROFILE_PROCESS)
     return PROFILE_STEADY;
   if (spreads && is_dense && !is_bounded && now.span >= FEW_VALUES &&
-      20 * now.span > 21 * then.span)
+      20 * now.span > 21 * then.span && 20 * now.extent > 21 * then.extent)
     return PROFILE_GROWING;
-  if (row->kind != PROFILE_CHANNEL && now.values >= 200 && fills_type(now.span, bits))
+  if (row->kind != PROFILE_CHANNEL && count_elements(t) >= 200 && fills_type(now.span, bits))
     return PROFILE_EXHAUSTED;
+  if (climbs && t->records >= MANY_RECORDS && now.span > BYTE_VALUES)
+    return PROFILE_GROWING;
   return 4 * now.values > 5 * then.values ? PROFILE_SPREADING : PROFILE_STEADY;
 }
 
+/* True if the row may have many more values than the sample can show. */
+static bool outruns_sample(const struct profile *p, uint32_t i) {
+  return count_elements(&p->tally[i]) >= 200 && span_of(&p->tally[i].sampled) > p->samples;
+}
+
 static bool is_suspect(const struct profile *p, uint32_t i) {
-  return p->row[i].kind != PROFILE_CHANNEL && !has_only_names(&p->row[i]) &&
-         trend_of(p, i) >= PROFILE_EXHAUSTED;
+  return p->row[i].kind != PROFILE_CHANNEL && !has_only_names(p, i) &&
+         (trend_of(p, i) >= PROFILE_EXHAUSTED || outruns_sample(p, i));
 }
 
 /* Asks the front end about the first suspect rows, whose numbers go into `row`. Returns how
@@ -456,21 +503,22 @@ static void find_copies(struct profile *p) {
     }
 }
 
-/* Counters without a bound come first, since all that copies them follows. Arrays and channels
- * that merely hold such values rank by their number. */
+/* Counters come first, since all that copies them follows. */
 static int suspicion(const struct profile_row *row) {
-  if (row->trend < PROFILE_EXHAUSTED)
-    return 0;
-  if (!row->is_counter)
-    return 1;
-  return row->kind == PROFILE_VARIABLE ? 3 : 2;
+  if (row->is_counter)
+    return row->kind == PROFILE_CHANNEL ? 2 : 3;
+  return row->trend >= PROFILE_EXHAUSTED ? 1 : 0;
+}
+
+/* A counter ranks by its span, and above all bytes if it can outgrow them. */
+static uint64_t weight_of(const struct profile_row *row) {
+  return suspicion(row) < 3 ? row->values
+                            : row->span + (row->is_wide && !row->is_bounded ? BYTE_VALUES : 0);
 }
 
 static int compare_rows(const void *a, const void *b) {
   const struct profile_row *x = a, *y = b;
-  const bool by_range = suspicion(x) == 3;
-  const uint64_t own = by_range ? (uint64_t)(x->high - x->low) : x->values;
-  const uint64_t other = by_range ? (uint64_t)(y->high - y->low) : y->values;
+  const uint64_t own = weight_of(x), other = weight_of(y);
   if (suspicion(x) != suspicion(y))
     return suspicion(y) - suspicion(x);
   if (own != other)
@@ -484,13 +532,16 @@ struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
   uint64_t work = 0;
   for (uint32_t i = 0; i < p->n_rows; i++) {
     struct profile_row row = p->row[i];
-    const uint64_t most =
-        row.kind == PROFILE_VARIABLE ? snapshot_of(p, i).span : p->samples * row.instances;
+    row.low = p->tally[i].sampled.low;
+    row.high = p->tally[i].sampled.high;
+    row.span = span_of(&p->tally[i].sampled);
+    row.is_wide = p->shape->slot[row.variable->first_slot].bits > 8;
+    const uint64_t most = row.kind == PROFILE_VARIABLE ? row.span : p->samples * row.instances;
     row.values = count_values(&p->tally[i]);
     row.values = MIN_OF(row.values, most);
     row.is_estimate = p->tally[i].n == SKETCH;
     row.trend = trend_of(p, i);
-    row.has_names = has_only_names(&row);
+    row.has_names = has_only_names(p, i);
     if (row.has_names && row.trend > PROFILE_SPREADING)
       row.trend = PROFILE_SPREADING;
     work += row.trend >= PROFILE_EXHAUSTED ? p->shape->n_actions : 0;
@@ -505,7 +556,7 @@ struct profile_table profile_rank(struct profile *p, const struct ts *ts) {
       p->ranked[n++] = p->ranked[i];
   sort_items(p->ranked, n, sizeof *p->ranked, compare_rows);
   for (uint32_t i = 0; i < n; i++)
-    if (p->ranked[i].is_bounded)
+    if (p->ranked[i].is_bounded && p->ranked[i].trend >= PROFILE_EXHAUSTED)
       p->ranked[i].trend = PROFILE_SPREADING;
   return (struct profile_table){p->ranked, n, p->samples, p->states, midway_rank(p->midway)};
 }

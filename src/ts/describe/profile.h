@@ -35,6 +35,8 @@ struct profile_row {
   bool is_bounded;  /* it would count as growing or exhausted, but the model sets a limit */
   const struct profile_row *follows; /* the counter whose values it gets, or NULL */
   int64_t low, high;
+  uint64_t span;     /* the numbers from `low` to `high`, without a gap that has no values */
+  bool is_wide;      /* its type has more than eight bits */
   bool has_names;    /* its values are symbolic constants */
   uint64_t named[4]; /* a bit for each symbolic constant that it has taken */
 };

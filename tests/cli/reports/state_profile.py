@@ -215,7 +215,7 @@ def check_a_small_search_is_counted_exactly(t):
         assert (row["name"], row["kind"], row["line"], row["values"], row["high"], row["trend"]) == \
             ("card", "array", 1, 120, 4, "steady"), row
     out = t.run("check", model, "--profile").stdout
-    assert "distinct values in all states" in out and "advice" not in out, out
+    assert "distinct values in all visited states" in out and "advice" not in out, out
 
 
 def check_a_bounded_model_is_not_told_to_bound_anything(t):
@@ -263,6 +263,38 @@ def check_a_clock_comes_before_its_copies(t):
             [("clock", None), ("due", "clock")], step
     out = t.run("check", "m.pml", "--max-states", "2000", status=3).stdout
     assert "; still growing; follows clock\nadvice      clock is still growing" in out, out
+
+
+def check_a_marker_fills_no_type(t):
+    links = """%s after[9] = %s, last = %s;
+        active [9] proctype user() { do :: atomic { after[_pid] = last; last = %s } :: after[_pid] = %s od }"""
+    for kind, marker, value in [("byte", 255, "_pid"), ("byte", 255, "30 * _pid"), ("short", 32767, "_pid - 32768")]:
+        model = t.file("m.pml", links % (kind, marker, marker, value, marker))
+        rows = t.check(model, "--plan", "none", "--max-states", "20000", status=3)["profile"]["rows"]
+        assert {r["trend"] for r in rows} <= {"steady", "spreading"}, rows
+    model = t.file("m.pml", "byte n[2], m; init { do :: n[0]++; m++ :: m == 0 -> n[1] = n[1] + 3 od }")
+    rows = t.check(model, "--plan", "none", "--order", "dfs", "--max-states", "60000", status=3)["profile"]["rows"]
+    assert [r["trend"] for r in rows[:2]] == ["exhausted"] * 2, rows
+
+
+def check_a_counter_leads_after_its_last_rise(t):
+    """The search raises n first, and then only the other variables. A random run may end early, or need not."""
+    phases = """int n; byte a[8], phase;
+        active proctype P() { end: do :: !phase -> atomic { n++; phase = (n == 30000) } %s od }
+        active [7] proctype Q() { end: do :: phase -> a[_pid]++ od }"""
+    for option, trend in [("", "growing"), (":: !phase -> break", "steady")]:
+        profile = t.check(t.file("m.pml", phases % option), "--plan", "none", "--max-states", "400000",
+                          status=3)["profile"]
+        assert (profile["rows"][0]["name"], profile["rows"][0]["trend"]) == ("n", trend), profile
+        assert " n" in " " + profile["advice"][0]["text"], profile
+
+
+def check_a_probe_that_decides_has_a_profile(t):
+    model = t.file("m.pml", "byte a, b; active [2] proctype P() { end: do :: a < 9 -> a++ :: b < 9 -> b++ od }\n"
+                   "active proctype Q() { assert(a + b < 21) }")
+    t.environment = {**t.environment, "CAIRN_CPUS": "2", "CAIRN_WINNER": "probe"}
+    out = t.run("check", model, "--profile", "--plan-after", "10").stdout
+    assert re.search(r"depth-first probe.*\nprofile +distinct .* a +m.pml:1 ", out, re.DOTALL), out
 
 
 if __name__ == "__main__":
