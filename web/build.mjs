@@ -68,7 +68,7 @@ const constants = {
   EXAMPLES: models,
   PROGRAM: publish("cairn.bin", gzipSync(readFileSync(`${BUILT}/web/cairn.wasm`), { level: 9 })),
   LAYOUT: publish("layout.js", await worker("src/layout.ts")),
-  GUIDES: Object.fromEntries(Object.entries(GUIDES).map(([name, path]) => [name, publish(`${name}.html`, guideOf(read(path), names))])),
+  GUIDES: Object.fromEntries(Object.entries(GUIDES).map(([name, path]) => [name, publish(`${name}.html`, guideOf(read(path), names, name === "syntax"))])),
 };
 const { metafile } = await build({
   ...common, entryPoints: ["src/main.ts", "src/style.css"], outdir: SITE, entryNames: "[name]-[hash]", metafile: true,

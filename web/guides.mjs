@@ -1,4 +1,4 @@
-// Turns a guide into HTML for the page (src/guides.ts). Links to the examples, and their checks, become buttons.
+// Turns a guide into HTML for the page (src/guides.ts). Links to the examples, their checks and whole models get buttons.
 import { basename } from "node:path";
 import { Marked } from "marked";
 import { join, split } from "shlex";
@@ -20,10 +20,20 @@ function checkButton(line, models) {
   return `<button data-model="${model}" data-options="${escaped(options)}">Run</button>`;
 }
 
+/** In the guide to the syntax, each block of Promela is a whole model. It is named after its section. */
+function openButton(text, section) {
+  return `<button class="open" data-model="${section}.pml" data-text="${escaped(text)}\n">Open</button>`;
+}
+
 /** The site has no other pages of the manual, so links to them become text. */
-export function guideOf(markdown, models) {
+export function guideOf(markdown, models, hasWholeModels) {
+  let section = "";
   const renderer = {
-    code: ({ text }) => `<pre>${text.split("\n").map(line => checkButton(line, models) + escaped(line)).join("\n")}</pre>`,
+    heading({ depth, text, tokens }) {
+      section = text.toLowerCase().replace(/[^\w -]/g, "").replaceAll(" ", "-");
+      return `<h${depth} data-section="${section}">${this.parser.parseInline(tokens)}</h${depth}>`;
+    },
+    code: ({ text, lang }) => `<pre>${hasWholeModels && lang === "promela" ? openButton(text, section) : ""}${text.split("\n").map(line => checkButton(line, models) + escaped(line)).join("\n")}</pre>`,
     html: () => "",
     image: () => "",
     link({ href, tokens }) {
@@ -34,8 +44,8 @@ export function guideOf(markdown, models) {
   };
   const html = new Marked({ renderer }).parse(markdown);
   const note = html.includes("data-options") ? '<p class="notice">Here, a model\'s name opens it in the editor, and Run starts a check.</p>' : "";
-  const sections = html.split(/(?=<h2>)/).map(part => `<section>${part}</section>`);
-  const rest = sections.findIndex(section => section.startsWith("<section><h2>Not in Spin<"));
+  const sections = html.split(/(?=<h2 )/).map(part => `<section>${part}</section>`);
+  const rest = sections.findIndex(part => part.includes('data-section="not-in-spin"'));
   // The tables of plain Promela fill one screen, without the introduction.
   return rest < 0 ? note + sections.join("")
     : `<div class="sheet">${sections.slice(1, rest).join("")}</div>${sections.slice(rest).join("")}`;

@@ -52,7 +52,7 @@ export interface Report {
   unreached: Statement[] | null;
   never_possible: Statement[] | null;
   unreached_incomplete: boolean | null;
-  profile: { samples: number; rows: ProfileRow[] } | null;
+  profile: { samples: number; rows: ProfileRow[]; advice: { text: string; see: string | null }[] } | null;
 }
 
 export interface Waiter {
@@ -82,6 +82,7 @@ export interface Ended extends Outcome {
   /** As one would type them after `cairn`. */
   words: string[];
   files: Files;
+  input?: string;
 }
 
 const JSON_FILE = "cairn-output.json", PAGE_FILE = "cairn-output.html";
@@ -127,7 +128,7 @@ async function cairn(words: string[], output: string[], files: Files, signal: Ab
   const { kept, warnings } = withoutUnsupported(words);
   // In front, where the user's last option cannot take them for its value.
   const outcome = await run({ words: kept.toSpliced(1, 0, "--diagnostics", "json", ...output), files, input }, signal, showProgress);
-  return { ...outcome, messages: warnings + outcome.messages, words, files };
+  return { ...outcome, messages: warnings + outcome.messages, words, files, input };
 }
 
 interface Request {
@@ -156,6 +157,7 @@ function without(options: string[], ...names: string[]): string[] {
 }
 
 const CLAIMS = ["--ltl", "--claim", "--claim-file"];
+const isNotQuiet = (word: string) => word !== "--quiet";
 const typedOptions = ({ settings }: Project) => optionWords({ ...settings, property: "", fairness: "none" });
 
 export function check(project: Project, signal: AbortSignal, showProgress: (line: string) => void): Promise<Ended> {
@@ -168,11 +170,17 @@ export function replay(ended: Ended, trail: string, bytes: Uint8Array<ArrayBuffe
   return cairn(["trail", ended.words[1] ?? "", trail], ["--html", PAGE_FILE], files, signal);
 }
 
+/** Repeats a replay or a simulation, so that its page has a table. */
+export function tabulate({ words, files, input }: Ended, columns: string, signal: AbortSignal): Promise<Ended> {
+  return cairn([...words, `--table=${columns}`], ["--html", PAGE_FILE], files, signal, { input });
+}
+
+/** Leaves out the claim, which would end the run as soon as that satisfies the formula. */
 export function simulate(project: Project, steps: string, signal: AbortSignal): Promise<Ended> {
   const seed = ["--seed", String(Math.floor(Math.random() * 1e6))];
   return withOptions(project, {
-    command: "sim", options: optionWords(project.settings), output: ["--html", PAGE_FILE],
-    adapt: options => [...options, "--steps", steps, ...options.includes("--seed") ? [] : seed],
+    command: "sim", options: typedOptions(project), output: ["--html", PAGE_FILE],
+    adapt: options => [...without(options, ...CLAIMS).filter(isNotQuiet), "--steps", steps, ...options.includes("--seed") ? [] : seed],
   }, signal);
 }
 
@@ -183,7 +191,7 @@ export function follow(project: Project, taken: number[], signal: AbortSignal): 
     throw new Refusal("A model that reads STDIN needs a terminal: run cairn sim --interactive there.");
   return withOptions(project, {
     command: "sim", options: typedOptions(project), output: ["--html", PAGE_FILE, "--json", JSON_FILE], input: taken.join("\n"),
-    adapt: options => [...without(options, "--seed", ...CLAIMS).filter(word => word !== "--quiet"), "--interactive"],
+    adapt: options => [...without(options, "--seed", ...CLAIMS).filter(isNotQuiet), "--interactive"],
   }, signal);
 }
 

@@ -3,7 +3,7 @@ import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { bracketMatching, syntaxHighlighting } from "@codemirror/language";
 import { lintGutter, lintKeymap, setDiagnostics } from "@codemirror/lint";
 import { searchKeymap } from "@codemirror/search";
-import { EditorState, type Text } from "@codemirror/state";
+import { EditorState, type StateEffect, type Text } from "@codemirror/state";
 import { EditorView, highlightActiveLineGutter, highlightSpecialChars, keymap, lineNumbers } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import type { Diagnostic, Place } from "./commands";
@@ -24,8 +24,8 @@ function offsetOf(text: Text, line: number, column: number): number {
 
 export class Editor {
   private readonly view = new EditorView({ parent: byId("editor", HTMLElement) });
-  /** Of the files that are not shown, with their undo histories. */
-  private readonly states = new WeakMap<TextFile, EditorState>();
+  /** Of the files that are not shown, with their undo histories and scroll positions. */
+  private readonly states = new WeakMap<TextFile, { state: EditorState; scroll: StateEffect<unknown> }>();
   private files: TextFile[] = [];
   private shown?: TextFile;
   private diagnostics: Diagnostic[] = [];
@@ -47,7 +47,7 @@ export class Editor {
       file.text = state.doc.sliceString(0, state.doc.length, lineEnd);
       this.onEdit();
     });
-    return this.states.get(file) ?? EditorState.create({
+    return this.states.get(file)?.state ?? EditorState.create({
       doc: file.text,
       extensions: [
         lineNumbers(), highlightActiveLineGutter(), highlightSpecialChars(), history(), bracketMatching(), lintGutter(),
@@ -60,14 +60,16 @@ export class Editor {
   }
 
   private show(file: TextFile): void {
-    if (this.shown) this.states.set(this.shown, this.view.state);
+    if (this.shown) this.states.set(this.shown, { state: this.view.state, scroll: this.view.scrollSnapshot() });
+    if (this.shown !== file) this.view.scrollDOM.scrollTo(0, 0);
     this.shown = file;
     this.view.setState(this.stateOf(file));
     this.underline();
     this.showMarks(this.marks);
     const tabs = this.files.map(other => Object.assign(button(other.name, () => {
+      this.view.focus(); // first, since it restores the last scroll position
       this.show(other);
-      this.view.focus();
+      this.view.dispatch({ effects: this.states.get(other)?.scroll });
     }, other === this.files[0] ? "model" : ""), { ariaPressed: String(other === file) }));
     byId("tabs", HTMLElement).replaceChildren(...tabs);
     byId("file-tools", HTMLElement).replaceChildren(...this.toolsFor(file));

@@ -24,6 +24,7 @@ const editor = new Editor(() => changed(true), fileTools), runView = new RunView
 const choices = new Choices(editor, startChosen), drawings = new Drawings(editor, redraw);
 let session = lastSession() ?? firstExample();
 let checked: string | undefined; // the project of the result that is shown or awaited, as JSON
+let hasReadFailed = false, showsFailure = false;
 let reading = new AbortController(), running: AbortController | undefined;
 
 function firstExample(): Session {
@@ -34,13 +35,21 @@ function firstExample(): Session {
 
 // ---- notices ----
 
+/** A notice stays until the project changes. */
 function notify(...parts: (Node | string)[]): void {
+  showsFailure = false;
   const dismiss = button("Dismiss", () => notify(), "link");
   byId("notice", HTMLElement).replaceChildren(...parts, ...parts.length > 0 ? [dismiss] : []);
 }
 
+/** This one also goes when a command starts or a panel is chosen. */
+function showFailure(text: string): void {
+  notify(text);
+  showsFailure = true;
+}
+
 function attempt(action: Promise<void>): void {
-  action.catch((error: unknown) => notify(error instanceof Refusal ? error.message : `That has failed: ${String(error)}`));
+  action.catch((error: unknown) => showFailure(error instanceof Refusal ? error.message : `That has failed: ${String(error)}`));
 }
 
 // ---- the project ----
@@ -51,6 +60,7 @@ async function readModel(signal: AbortSignal): Promise<void> {
   const ended = await read(session.project, limit.signal);
   clearTimeout(timer);
   if (signal.aborted) return;
+  hasReadFailed = ended.failure !== undefined && ended.failure !== STOPPED;
   const message = ended.failure === STOPPED ? "the model takes too long to read while typing; check it" : ended.failure;
   editor.showDiagnostics(message === undefined ? diagnosticsOf(ended) : [{ severity: "warning", message, file: null, line: null }]);
   if (ended.claims) showProperties(session.project, ended.claims);
@@ -83,6 +93,7 @@ function changed(hasNewText: boolean): void {
   keepSession(session);
   byId("unkept", HTMLElement).hidden = !session.isUnkept;
   if (session.key !== before) showMenu(session);
+  notify();
   markStale();
   readSoon(READ_DELAY_MS);
 }
@@ -101,6 +112,7 @@ function open(next: Session): boolean {
   results.clear();
   choices.hide();
   markStale();
+  runView.clearColumns();
   editor.open(session.project.files);
   showSettings(session.project);
   keepSession(session);
@@ -108,12 +120,10 @@ function open(next: Session): boolean {
   return true;
 }
 
-function openFromGuide(name: string, options?: string): void {
-  const next = sessionOf(EXAMPLES.find(example => example.name === name)?.title ?? "");
-  if (next && options !== undefined) next.project.settings = { ...NO_SETTINGS, options };
-  if (!next || !open(next)) return;
-  if (options === undefined) scrollTo(0, 0);
-  else startCheck();
+function openFromGuide(next: Session, isChecked: boolean): void {
+  if (!open(next)) return;
+  if (isChecked) startCheck();
+  else scrollTo(0, 0);
 }
 
 function setFiles(files: Project["files"], shown?: TextFile): void {
@@ -128,7 +138,7 @@ function rename(file: TextFile): void {
   const { files } = session.project, name = prompt("The file's name, with its folder if an #include has one:", file.name)?.trim();
   if (name === undefined || name === file.name) return;
   const renamed = { ...file, name };
-  if (!isFileName(name) || files.some(other => other.name === name)) notify("That name is taken, or is no name of a file.");
+  if (!isFileName(name) || files.some(other => other.name === name)) showFailure("That name is taken, or is no name of a file.");
   else setFiles(files.map(other => other === file ? renamed : other) as Project["files"], renamed);
 }
 
@@ -155,7 +165,7 @@ async function openFiles(chosen: File[], areAdded: boolean): Promise<void> {
   const onlyAdds = areAdded && all?.length === old.files.length + files.length;
   if (all && open({ ...onlyAdds && session, project: { files: all, settings: areAdded ? old.settings : NO_SETTINGS } })) changed(true);
   if (leftOut.length > 0) notify(`Left out, as no source file or for its name: ${leftOut.join(", ")}.`);
-  else if (!all) notify("There is no model among these files.");
+  else if (!all) showFailure("There is no model among these files.");
 }
 
 /** The fragment is removed, so that a reload shows the user's edits. */
@@ -204,6 +214,7 @@ async function start(command: (signal: AbortSignal) => Promise<Ended>, show: (en
   try {
     const ended = await command(own.signal);
     if (running === own) show(ended);
+    if (hasReadFailed && ended.failure === undefined) readSoon(0);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     results.showRefusal(error.message);
@@ -265,9 +276,10 @@ byId("settings", HTMLFormElement).onsubmit = event => {
   startCheck();
 };
 runView.onStep = step => choices.select(step);
-watchPanels(name => {
+watchPanels((name, section) => {
+  if (showsFailure) notify();
   redraw();
-  attempt(showGuide(name, openFromGuide));
+  attempt(showGuide(name, section, openFromGuide));
 });
 watchMenu(() => session, open);
 watchSettings((settings, isTyped) => {

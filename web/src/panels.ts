@@ -2,12 +2,12 @@
 import { byId } from "./dom";
 
 const tabs = [...byId("panels", HTMLElement).querySelectorAll("button")];
-let shown = "result", onShow: (name: string) => void;
+let shown = "result", onShow: (name: string, section?: string) => void;
 
 export const shownPanel = () => shown;
 
-/** On a small screen the panel is below the editor, so the page scrolls there. */
-export function showPanel(name: string): void {
+/** On a small screen the panel is below the editor, so the page scrolls there. `section` is an anchor of a guide. */
+export function showPanel(name: string, section?: string): void {
   const panel = tabs.find(tab => tab.value === name)?.dataset.panel;
   shown = name;
   for (const tab of tabs) {
@@ -15,7 +15,7 @@ export function showPanel(name: string): void {
     byId(tab.dataset.panel ?? "", HTMLElement).hidden = tab.dataset.panel !== panel;
   }
   byId("side", HTMLElement).scrollIntoView();
-  onShow(name);
+  onShow(name, section);
 }
 
 export function watchPanels(action: typeof onShow): void {

@@ -194,9 +194,9 @@ export class Results {
     }
     this.tools.replaceChildren(button(`Save ${trail}`, () => download(trail, bytes), "link"));
     this.run.showText("Replaying the run…");
-    const ended = await replay(check, trail, bytes, signal), page = pageOf(ended);
+    const ended = await replay(check, trail, bytes, signal);
     if (signal.aborted) return;
-    if (page !== undefined) this.run.showPage(page);
+    if (pageOf(ended) !== undefined) this.run.show(ended);
     else this.run.showText(`The run cannot be shown: ${ended.failure ?? diagnosticsOf(ended).at(-1)?.message ?? ""}`);
   }
 
@@ -208,7 +208,7 @@ export class Results {
     else this.headline("simulated", "one random run; only a check covers them all");
     this.showMessages(ended);
     this.report.append(commandLine(ended));
-    if (page !== undefined) this.run.showPage(page);
+    if (page !== undefined) this.run.show(ended);
   }
 
   /** A run of `length` steps that the user has picked. It replaces the previous one. */
@@ -226,6 +226,6 @@ export class Results {
     else this.headline("simulated", `choose step ${length + 1}`);
     const aboutOptions = diagnosticsOf(ended).filter(({ file }) => file === null);
     if (aboutOptions.length > 0) this.report.append(element("ul", { className: "messages" }, ...this.editor.list(aboutOptions)));
-    this.run.showPage(page, true);
+    this.run.show(ended, true);
   }
 }

@@ -1,5 +1,6 @@
 // Shows a run with Cairn's own page (src/report/result/page.html), in a frame that has no rights.
 // That page reports its selected step, which the editor then marks.
+import { diagnosticsOf, type Ended, pageOf, tabulate } from "./commands";
 import { button, byId, element } from "./dom";
 import type { Editor } from "./editor";
 import { type Marks, NO_MARKS } from "./marks";
@@ -7,17 +8,23 @@ import { type Marks, NO_MARKS } from "./marks";
 /** A page of this many characters has a few thousand steps. A much longer one can freeze the tab. */
 const LARGE_PAGE = 1_500_000;
 
+type Form = "steps" | "chart" | "table";
+
 interface Selection extends Marks {
   step: number;
   isLast: boolean;
-  isChart: boolean;
+  form: Form;
   height: number;
 }
 
 export class RunView {
   private readonly box = byId("run", HTMLElement);
   private readonly content = byId("run-content", HTMLElement);
-  private readonly view = { isChart: false, isChosen: false, isEnlarged: false };
+  private readonly columns = byId("columns", HTMLInputElement);
+  private readonly columnError = byId("column-error", HTMLElement);
+  private readonly view = { form: "table" as Form, isChosen: false, isEnlarged: false };
+  private source?: Ended;
+  private tabulating = new AbortController();
   private frame?: HTMLIFrameElement;
   private selection?: Selection;
   private isStale = false;
@@ -31,13 +38,25 @@ export class RunView {
       if ("step" in data) this.select(data);
       else onKey(data);
     });
+    this.columns.onchange = () => {
+      if (this.source) void this.addTable(this.source, this.view.isChosen, "table");
+    };
+    addEventListener("keydown", event => this.forward(event));
+  }
+
+  /** Up and Down step through the run, unless the focused element has a use for them. */
+  private forward(event: KeyboardEvent): void {
+    const by = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+    if (by === undefined || !this.frame?.checkVisibility() || document.activeElement?.closest("#editor, #settings label, select, pre")) return;
+    event.preventDefault();
+    this.frame.contentWindow?.postMessage({ by }, "*");
   }
 
   private select(selection: Selection): void {
     const { step, isLast, height, failing, executed, processes } = selection, isNew = step !== this.selection?.step;
     const isFirst = !this.selection?.height; // a frame may report before it has been laid out
     this.selection = selection;
-    this.view.isChart = selection.isChart;
+    this.view.form = selection.form;
     this.content.style.setProperty("--needed", `${height}px`);
     if (isFirst && !this.view.isChosen) this.reveal();
     if (!isNew || this.isStale) return;
@@ -64,21 +83,41 @@ export class RunView {
 
   clear(): void {
     this.showText();
-    this.enlarge(this.view.isChart = false);
+    this.view.form = "table";
+    this.enlarge(false);
     this.box.hidden = true;
   }
 
+  clearColumns(): void {
+    this.columns.value = "";
+  }
+
   showText(...parts: (Node | string)[]): void {
-    this.frame = this.selection = undefined;
+    this.tabulating.abort();
+    this.columnError.replaceChildren();
+    this.source = this.frame = this.selection = undefined;
     this.editor.showMarks(NO_MARKS);
     this.content.replaceChildren(element("p", {}, ...parts));
     this.box.hidden = false;
   }
 
-  /** `isChosen`: the user picks the steps. */
-  showPage(page: string, isChosen = false): void {
-    if (isChosen || page.length < LARGE_PAGE) this.load(page, isChosen);
-    else this.showText("This run is very long, and may slow the browser down. ", button("Show it anyway", () => this.load(page, false), "link"));
+  /** `source` is a command that has made a page. `isChosen`: the user picks the steps. */
+  show(source: Ended, isChosen = false): void {
+    if (isChosen || (pageOf(source)?.length ?? 0) < LARGE_PAGE) void this.addTable(source, isChosen);
+    else this.showText("This run is very long, and may slow the browser down. ", button("Show it anyway", () => void this.addTable(source, false), "link"));
+  }
+
+  /** If Cairn refuses the columns, the run is shown without them. */
+  private async addTable(source: Ended, isChosen: boolean, form?: Form): Promise<void> {
+    this.tabulating.abort();
+    const { signal } = this.tabulating = new AbortController(), columns = this.columns.value.trim();
+    this.source = source;
+    const ended = columns === "" ? source : await tabulate(source, columns, signal), page = pageOf(ended);
+    if (signal.aborted) return;
+    const error = ended.failure ?? diagnosticsOf(ended).find(({ severity }) => severity === "error")?.message;
+    this.columnError.textContent = page === undefined ? `No table: ${error?.replace(/^--table:? /, "") ?? ""}` : "";
+    this.view.form = form ?? this.view.form;
+    this.load(page ?? pageOf(source) ?? "", isChosen);
   }
 
   /** The old content stays until the new one is ready, so that a run which grows does not flicker. */

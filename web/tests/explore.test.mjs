@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./cairn.mjs";
-import { checks, ENDLESS, frameOf, picture, scene, sees, textOf, write } from "./scene.mjs";
+import { checks, ENDLESS, frameOf, openExample, picture, press, scene, sees, textOf, write } from "./scene.mjs";
 import { SITE } from "./site.mjs";
 
 /** What a browser leaves of a screen of 1366x768. */
@@ -38,12 +38,7 @@ active proctype receiver() {
   od
 }`;
 
-const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 const isAt = (page, process, text) => sees(page, `.cm-line[data-processes*="${process}"]`, text);
-
-async function openExample(page, text) {
-  await page.locator("#models").selectOption(await page.locator("#models option", { hasText: text }).first().getAttribute("value"));
-}
 
 /** Waits until no box cuts off these parts of the run. With `isOnScreen`, the window must not either. */
 async function isWhole(page, selectors, isOnScreen) {

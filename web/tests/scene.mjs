@@ -30,12 +30,17 @@ export function scene(name, play, options = {}) {
 }
 
 export const sees = (page, selector, hasText) => page.locator(selector, { hasText }).first().waitFor();
+export const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
 export const frameOf = page => page.frameLocator("iframe");
 export const textOf = page => page.locator(".cm-line").allTextContents().then(lines => lines.join("\n"));
 export const linkTo = (files, settings) => `${address}#1=${deflateSync(JSON.stringify({ files, settings })).toString("base64url")}`;
 
 export async function picture(page, name) {
   if (process.env.CAIRN_PICTURES) await page.screenshot({ path: join(process.env.CAIRN_PICTURES, `${name}.png`) });
+}
+
+export async function openExample(page, text) {
+  await page.locator("#models").selectOption(await page.locator("#models option", { hasText: text }).first().getAttribute("value"));
 }
 
 export async function write(page, text) {

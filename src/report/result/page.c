@@ -16,6 +16,9 @@
 static const unsigned char page_bytes[] = {
 #embed "page.html" suffix(, 0)
 };
+static const unsigned char style_bytes[] = {
+#embed "page.css"
+};
 
 /* Escapes "<", so that nothing in the data can end the script element. */
 static void put_escaped(const char *text, size_t size, FILE *out) {
@@ -146,16 +149,23 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   json_end(&json);
 }
 
+/* Writes the template up to the mark, and returns what follows that. */
+static const char *put_until(const char *text, const char *mark, FILE *out) {
+  const char *at = strstr(text, mark);
+  fwrite(text, 1, (size_t)(at - text), out);
+  return at + strlen(mark);
+}
+
 void page_write(const struct page *page, struct arena *arena, FILE *out) {
-  static const char mark[] = "@DATA@";
-  const char *page_text = (const char *)page_bytes, *at = strstr(page_text, mark);
   struct capture data;
   if (capture_open(&data))
     write_data(page, arena, data.out);
   if (capture_close(&data) != NULL) {
-    fwrite(page_text, 1, (size_t)(at - page_text), out);
+    const char *rest = put_until((const char *)page_bytes, "@STYLE@", out);
+    fwrite(style_bytes, 1, sizeof style_bytes, out);
+    rest = put_until(rest, "@DATA@", out);
     put_escaped(data.text, data.size, out);
-    fputs(at + strlen(mark), out);
+    fputs(rest, out);
   }
   capture_free(&data);
 }

@@ -1,7 +1,8 @@
 /* page.h - a counterexample or a simulation as an HTML page.
  *
- * The template, page.html, is compiled into the program. The page is self-contained: it holds
- * the run and the model's source as JSON, and the user steps through it with keys or the mouse.
+ * The template and its style are compiled into the program. The page is self-contained: it
+ * holds the run and the model's source as JSON, and the user steps through it with keys or the
+ * mouse.
  */
 #ifndef CAIRN_REPORT_PAGE_H
 #define CAIRN_REPORT_PAGE_H
