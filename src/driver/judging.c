@@ -94,6 +94,18 @@ static void test_vacuity(struct driver *d) {
   d->outcome->vacuity = d->vacuity;
 }
 
+static void answer_questions(struct driver *d, const struct outcome_parts *parts) {
+  const struct ts_shape *shape = d->loaded.ts->shape;
+  d->outcome->values = d->values.set;
+  d->outcome->n_values = d->values.n;
+  for (uint32_t i = 0; i < d->summary.n_answers && parts != NULL; i++) {
+    struct outcome_claim *answer = &d->summary.answer[i];
+    for (uint32_t k = 0; k < shape->n_claims && answer->verdict == OUTCOME_VIOLATED; k++)
+      if (answer->name == shape->claim[k].name)
+        answer->parts = parts[k];
+  }
+}
+
 /* Finds the first trail that was written, unless the reported search has one. */
 static void collect_trails(struct driver *d, const struct attempt *shown) {
   for (uint32_t i = 0; i < d->plan.n_tasks; i++) {
@@ -125,8 +137,12 @@ void driver_judge(struct driver *d) {
     d->outcome->replayed = shown->system.base;
     d->outcome->budget = d->loaded.budget;
   }
+  value_sets_search(&d->values, &d->sets, false);
+  const struct outcome_parts *parts = conjuncts_examine(&d->sets);
+  progress_end(&d->job.reporter.line);
   record_costs(d);
   test_vacuity(d);
+  answer_questions(d, parts);
 }
 
 void driver_revise(struct driver *d, void (*change)(struct driver *, const struct driver *),

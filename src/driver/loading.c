@@ -113,7 +113,7 @@ static bool parse(struct driver *d) {
 static bool compile(struct driver *d, bool names_underlying) {
   struct loaded *l = &d->loaded;
   if (!(names_underlying || flaws_accept_net(l)) ||
-      !loaded_compile(l, l->config.model.records_cuts))
+      !loaded_compile(l, l->config.model.records_cuts) || !value_sets_open(&d->values, l))
     return driver_fail_as_loader(d);
   d->outcome->shape = l->ts->shape;
   return true;

@@ -21,5 +21,5 @@ driver_lib = static_library('driver', files(
   'schedule/nets.c', 'schedule/plain.c', 'schedule/probes.c', 'schedule/restarts.c', 'schedule/rounds.c', 'schedule/slices.c',
   'schedule/schedule.c', 'schedule/symbolic.c', 'schedule/turns.c', 'schedule/waiting.c',
   'symbolic/finding.c', 'symbolic/net_results.c', 'symbolic/results.c', 'symbolic/session.c',
-  'vacuity/conditions.c', 'vacuity/vacuity.c',
+  'vacuity/conditions.c', 'vacuity/conjuncts.c', 'vacuity/vacuity.c', 'vacuity/value_sets.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)

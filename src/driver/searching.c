@@ -177,6 +177,7 @@ bool driver_search(struct driver *d) {
   cpu_open(&sched->cpu);
   sched->job->checkpoint->put_job = job_file_put;
   sched->job->checkpoint->context = sched->sets;
+  value_sets_search(&d->values, &d->sets, true); /* in case no time is left later */
   if (sched->checkpoint->resume != NULL)
     resume(sched);
   if (job_file_omits_last(sched->job) && !sched->plan->config->output.is_quiet)

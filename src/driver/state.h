@@ -10,6 +10,7 @@
 #include "driver/nets/job_nets.h"
 #include "driver/schedule/scheduler.h"
 #include "driver/summary.h"
+#include "driver/vacuity/vacuity.h"
 
 #include "report/trail/why.h"
 
@@ -34,6 +35,7 @@ struct driver {
   struct job_nets nets;
   struct scheduler scheduler;
   struct outcome_vacuity vacuity;
+  struct value_sets values;
   /* picks the search to report (`shown`), and has an answer per property */
   struct summary summary;
   struct outcome *outcome; /* the job's blank outcome, or that of the reported search */

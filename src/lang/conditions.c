@@ -14,7 +14,7 @@
 
 #include <string.h>
 
-enum { TEXT_WIDTH = 120 };
+enum { TEXT_WIDTH = 120, WINDOW = 256, WINDOW_LOW = -16 };
 
 /* How a subformula counts in the whole. */
 struct context {
@@ -219,7 +219,7 @@ static void add_premise(struct arena *arena, const struct claim *of, uint32_t su
   struct claim claim = claim_for(
       arena, of,
       (struct claim_condition){
-          "it never leaves its initial state, so its premise is never true", subject});
+          "it never leaves its initial state, so its premise is never true", subject, 0});
   claim.n_states = 2;
   claim.n_marks = 1;
   claim.edge = edge;
@@ -245,7 +245,7 @@ static void add_fair_runs(struct arena *arena, const struct claim *of, uint32_t 
   static const struct claim_edge loop = {.marks = 1, .cube = &always, .n_cubes = 1};
   static const uint32_t first[] = {0, 1};
   struct claim claim = claim_for(
-      arena, of, (struct claim_condition){"no run meets its fairness premises", subject});
+      arena, of, (struct claim_condition){"no run meets its fairness premises", subject, 0});
   struct claim *assumed = ARENA_ARRAY(arena, count_assumed(of), struct claim);
   uint32_t n = 0;
   for (uint32_t i = 0; i < of->n_premises; i++)
@@ -262,6 +262,90 @@ static void add_fair_runs(struct arena *arena, const struct claim *of, uint32_t 
   *ARENA_PUSH(arena, out) = claim;
 }
 
+/* ---- expressions ---- */
+
+/* Appends the claim that is violated where an atom holds. */
+static void add_atom(struct ir_model *m, uint32_t atom, struct claim of,
+                     struct claim_condition own, struct language_claims *out) {
+  const struct condition at = {
+      .node = ltl_node_make(m->arena, LTL_ATOM, NULL, NULL, m->atoms.at[atom].span),
+      .value = true};
+  of.first_atom = atom;
+  of.n_atoms = 1;
+  add_formula(m->arena, &at, claim_for(m->arena, &of, own), out);
+}
+
+static void add_conjuncts(struct ir_model *m, struct ir_expr *e, uint32_t subject,
+                          struct language_claims *out) {
+  if (e->kind == IR_AND) {
+    add_conjuncts(m, e->a, subject, out);
+    add_conjuncts(m, e->b, subject, out);
+    return;
+  }
+  const char *text = source_bare(m->arena, ir_expr_shown(m->arena, m, e, TEXT_WIDTH));
+  add_atom(m, ir_add_atom(m, text, e->span, e), (struct claim){0},
+           (struct claim_condition){.finding = text, .subject = subject}, out);
+}
+
+static struct ir_expr *constant(struct ir_model *m, int32_t value) {
+  struct ir_expr *e = ARENA_NEW(m->arena, struct ir_expr);
+  *e = (struct ir_expr){.kind = IR_CONST, .value = value};
+  return e;
+}
+
+/* The goal's own atom is emptied, since passes change expressions in place. */
+void conditions_add_parts(struct ir_model *m, struct language_claims *out) {
+  for (uint32_t i = 0; i < m->claims.n; i++) {
+    if (m->claims.at[i].goal == NULL)
+      continue;
+    struct ir_property *atom = &m->atoms.at[m->claims.at[i].first_atom];
+    struct ir_expr *whole = atom->condition;
+    atom->condition = constant(m, 0);
+    add_conjuncts(m, whole, i, out);
+  }
+}
+
+struct conditions_window conditions_window(const struct ir_expr *e) {
+  const struct ir_range r = ir_range(e);
+  if ((int64_t)r.high - r.low < WINDOW)
+    return (struct conditions_window){r.low, (uint32_t)(r.high - r.low) + 1, false};
+  const int32_t low = MAX_OF(r.low, WINDOW_LOW);
+  return (struct conditions_window){MIN_OF(low, r.high - (WINDOW - 1)), WINDOW, true};
+}
+
+static struct ir_expr *binary(struct ir_model *m, enum ir_expr_kind kind, struct ir_expr *a,
+                              struct ir_expr *b) {
+  struct ir_expr *e = ARENA_NEW(m->arena, struct ir_expr);
+  *e = (struct ir_expr){.kind = kind, .span = a->span, .a = a, .b = b};
+  return e;
+}
+
+/* The text is read anew for each use, since passes change expressions in place. */
+bool conditions_add_values(const struct language *language, struct ir_model *m,
+                           struct diag *diag, const char *text, uint32_t subject,
+                           struct language_claims *out) {
+  const struct source *source = source_make(m->arena, "--values", text, (uint32_t)strlen(text));
+  struct ir_expr *value = language->read(m, diag, source);
+  if (value == NULL)
+    return false;
+  ir_add_measure(m, source, value);
+  const struct conditions_window w = conditions_window(value);
+  for (uint32_t k = 0; k < w.n + (w.has_outside ? 2 : 0); k++) {
+    struct ir_expr *e = language->read(m, diag, source);
+    if (k < w.n)
+      e = binary(m, IR_EQ, e, constant(m, w.low + (int32_t)k));
+    else if (k == w.n)
+      e = binary(
+          m, IR_OR, binary(m, IR_LT, e, constant(m, w.low)),
+          binary(m, IR_GT, language->read(m, diag, source), constant(m, w.low + (WINDOW - 1))));
+    else
+      e = binary(m, IR_NE, e, language->read(m, diag, source));
+    add_atom(m, ir_add_atom(m, text, (struct span){source, 0, source->length}, e),
+             (struct claim){0}, (struct claim_condition){text, subject, k}, out);
+  }
+  return true;
+}
+
 /* ---- the interface ---- */
 
 void conditions_add(struct arena *arena, const struct claim *claim, uint32_t subject,
@@ -274,7 +358,7 @@ void conditions_add(struct arena *arena, const struct claim *claim, uint32_t sub
   const struct walk w = walk_formula(arena, claim->formula);
   for (uint32_t i = 0; i < w.found.n; i++) {
     const struct condition *c = &w.found.at[i];
-    const struct claim_condition own = {finding_of(arena, c), subject};
+    const struct claim_condition own = {finding_of(arena, c), subject, 0};
     add_formula(arena, c, claim_for(arena, claim, own), out);
   }
   if (count_assumed(claim) > 0)
@@ -288,14 +372,10 @@ void conditions_add_assertions(struct ir_model *m, struct language_claims *out) 
     const struct ir_property *p = &m->property[i];
     if (!p->is_assertion || p->condition->kind != IR_IMPLY || p->condition->b->kind == IR_CONST)
       continue;
-    const struct claim of = {.position = ir_position(p->span),
-                             .first_atom = ir_add_atom(m, p->text, p->span, p->condition->a),
-                             .n_atoms = 1};
-    const struct condition at = {.node = ltl_node_make(m->arena, LTL_ATOM, NULL, NULL, p->span),
-                                 .value = true};
     const struct claim_condition own = {
-        arena_printf(m->arena, "the assertion '%s' is never evaluated", p->text), TS_NONE};
-    add_formula(m->arena, &at, claim_for(m->arena, &of, own), out);
+        arena_printf(m->arena, "the assertion '%s' is never evaluated", p->text), TS_NONE, 0};
+    add_atom(m, ir_add_atom(m, p->text, p->span, p->condition->a),
+             (struct claim){.position = ir_position(p->span)}, own, out);
   }
 }
 
@@ -316,7 +396,7 @@ void conditions_add_unknown(struct arena *arena, struct language_claims *out) {
   const struct condition never = {
       .node = ltl_node_make(arena, LTL_FALSE, NULL, NULL, (struct span){0}), .value = true};
   struct claim claim =
-      claim_for(arena, &(struct claim){0}, (struct claim_condition){NULL, TS_NONE});
+      claim_for(arena, &(struct claim){0}, (struct claim_condition){NULL, TS_NONE, 0});
   claim.name = "unknown";
   claim.description = "unknown";
   add_formula(arena, &never, claim, out);

@@ -4,6 +4,8 @@
  * `[] !condition`, which driver/vacuity/ tests in a search of its own. The fairness premises of
  * a formula become one claim with pairs, which some run should meet. The rules are in
  * docs/tasks/liveness.md.
+ *
+ * The same searches explain --reachable and answer --values, with conditions of their own.
  */
 #ifndef CAIRN_LANG_CONDITIONS_H
 #define CAIRN_LANG_CONDITIONS_H
@@ -17,6 +19,22 @@ void conditions_add(struct arena *, const struct claim *claim, uint32_t subject,
 /* Likewise for the assertions of a DVE model, whose condition is that the process is in the
  * assertion's state. Adds the atoms to the model. */
 void conditions_add_assertions(struct ir_model *, struct language_claims *out);
+
+/* Likewise for each conjunct of each goal. The finding is its text. */
+void conditions_add_parts(struct ir_model *, struct language_claims *out);
+
+/* The values of an expression that get a condition each. */
+struct conditions_window {
+  int32_t low;
+  uint32_t n;
+  bool has_outside; /* the expression may have others */
+};
+struct conditions_window conditions_window(const struct ir_expr *);
+/* Adds the expression as a measure, and appends a claim for each value of its window. If it may
+ * have others, two more follow: the condition that it has, and `e != e`, which stays open and
+ * so keeps the expression visible. False after errors. */
+bool conditions_add_values(const struct language *, struct ir_model *, struct diag *,
+                           const char *text, uint32_t subject, struct language_claims *out);
 
 /* Appends a claim without a finding, which stands for the conditions of an invariant that is no
  * formula. */

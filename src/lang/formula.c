@@ -12,6 +12,7 @@
 #include "lang/ltl/parse.h"
 #include "lang/ltl/short_circuit.h"
 
+#include <assert.h>
 #include <string.h>
 #include <strings.h>
 #include <xxhash.h>
@@ -229,18 +230,52 @@ static bool read_claims(struct arena *arena, struct diag *diag, const struct sou
 
 /* ---- goals and conditions ---- */
 
-/* Adds the claim of `[] !goal`. */
+static const struct source *goal_source(struct arena *arena, const char *text) {
+  return source_make(arena, "--reachable", text, (uint32_t)strlen(text));
+}
+
+static void name_question(struct arena *arena, const char *text, struct claim *claim) {
+  const struct source *source = goal_source(arena, text);
+  claim->question =
+      source_squeeze(arena, (struct span){source, 0, source->length}, FORMULA_WIDTH);
+  claim->name = claim->description = arena_printf(arena, "reachable %s", claim->question);
+  claim->is_requested = true;
+  claim->copies = NULL;
+}
+
+enum goal_form { GOAL_EXPRESSION, GOAL_EITHER, GOAL_FORMULA };
+
+/* An operator such as U may also be a variable. Unbalanced text must not get parentheses. */
+static enum goal_form form_of(const struct source *source) {
+  enum goal_form form = count_temporal(source) > 0 ? GOAL_EITHER : GOAL_EXPRESSION;
+  int depth = 0;
+  for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END && depth >= 0;
+       t = ltl_token_at(source, t.end)) {
+    depth += (t.kind == LTL_T_OPEN) - (t.kind == LTL_T_CLOSE);
+    if (ltl_token_is(source, t, "<>") || ltl_token_is(source, t, "[]"))
+      form = GOAL_FORMULA;
+  }
+  return depth == 0 ? form : GOAL_EXPRESSION;
+}
+
+/* Adds the claim of `[] !goal`. If the goal is a formula, it only sets *negation, whose
+ * counterexamples are the runs that are sought. */
 static bool read_goal(struct arena *arena, struct diag *diag, const char *goal,
-                      const struct language_atoms *atoms, struct language_claims *claims) {
-  const struct source *source = source_make(arena, "--reachable", goal, (uint32_t)strlen(goal));
+                      const struct language_atoms *atoms, struct language_claims *claims,
+                      const struct source **negation) {
+  const struct source *source = goal_source(arena, goal);
   const struct span all = {source, 0, source->length};
-  const char *text = source_squeeze(arena, all, FORMULA_WIDTH), *why = NULL;
-  if (!atoms->add(atoms->context, diag, source, all))
-    return false;
+  const enum goal_form form = form_of(atoms->expanded != NULL ? atoms->expanded : source);
+  const char *why = NULL;
+  if (form == GOAL_FORMULA ||
+      !atoms->add(atoms->context, form == GOAL_EITHER ? diag_open(arena) : diag, source, all)) {
+    *negation = goal_source(arena, arena_printf(arena, "!(%s)", goal));
+    return form != GOAL_EXPRESSION;
+  }
   claims->hash = XXH3_64bits_withSeed(goal, source->length + (size_t)1, claims->hash);
-  const char *name = arena_printf(arena, "reachable %s", text);
-  struct claim claim = {
-      .name = name, .description = name, .is_requested = true, .n_atoms = 1, .goal = text};
+  struct claim claim = {.n_atoms = 1};
+  name_question(arena, goal, &claim);
+  claim.goal = claim.question;
   const struct ltl_node *f = ltl_node_make(arena, LTL_ATOM, NULL, NULL, all);
   claim.formula =
       ltl_node_make(arena, LTL_ALWAYS, ltl_node_make(arena, LTL_NOT, f, NULL, all), NULL, all);
@@ -279,17 +314,6 @@ static void list_conditions(struct arena *arena, const struct language_options *
   *claims = out;
 }
 
-static bool read_goals(struct arena *arena, struct diag *diag,
-                       const struct language_options *options,
-                       const struct language_atoms *atoms, struct language_claims *claims) {
-  for (uint32_t i = 0; i < options->n_goals; i++)
-    if (!read_goal(arena, diag, options->goal[i], atoms, claims))
-      return false;
-  if (options->lists_conditions)
-    list_conditions(arena, options, atoms, claims);
-  return true;
-}
-
 /* ---- models that bypass the IR ---- */
 
 /* With `is_verbatim`, a file's bytes are not cleaned, for trails and checkpoints that hold a
@@ -314,7 +338,16 @@ bool language_read_claims(struct arena *arena, struct diag *diag,
     if (source == NULL || !read_claims(arena, diag, source, atoms, claims, false))
       return false;
   }
-  return read_goals(arena, diag, options, atoms, claims);
+  for (uint32_t i = 0; i < options->n_goals; i++) {
+    const struct source *negation = NULL;
+    if (!read_goal(arena, diag, options->goal[i], atoms, claims, &negation) ||
+        (negation != NULL && !read_claims(arena, diag, negation, atoms, claims, true)))
+      return false;
+    name_question(arena, options->goal[i], &claims->at[claims->n - 1]);
+  }
+  if (options->listing == LANGUAGE_CONDITIONS)
+    list_conditions(arena, options, atoms, claims);
+  return true;
 }
 
 /* ---- IR models ---- */
@@ -393,21 +426,59 @@ bool language_add_automaton(const struct language *language, struct ir_model *mo
   return add_claim(language, model, diag, source, false, PREMISES_IGNORED);
 }
 
+static struct language_claims claims_of(const struct ir_model *m) {
+  return (struct language_claims){m->claims.at, m->claims.n, m->claims.capacity, m->atoms.n,
+                                  m->hash};
+}
+
+static void set_claims(struct ir_model *m, struct language_claims claims) {
+  m->claims = (struct ir_claims){claims.at, claims.n, claims.capacity};
+  m->hash = claims.hash;
+}
+
+static bool add_goal(const struct language *language, struct ir_model *m, struct diag *diag,
+                     const char *goal, struct language_atoms atoms) {
+  struct language_claims claims = claims_of(m);
+  const struct source *negation = NULL;
+  if (language->expand != NULL)
+    atoms.expanded = language->expand(m, goal_source(m->arena, goal));
+  if (!read_goal(m->arena, diag, goal, &atoms, &claims, &negation))
+    return false;
+  set_claims(m, claims);
+  if (negation == NULL)
+    return true;
+  if (!language_add_formula(language, m, diag, negation, atoms.premises))
+    return false;
+  assert(m->claims.n == claims.n + 1); /* a negation is never divided */
+  name_question(m->arena, goal, &m->claims.at[claims.n]);
+  return true;
+}
+
 bool language_add_goals(const struct language *language, struct ir_model *model,
                         struct diag *diag, const struct language_options *options) {
   struct ir_context asking = {language, model};
   const struct language_atoms atoms = {.context = &asking,
                                        .add = add_condition,
+                                       .premises = options->premises,
                                        .arrows =
                                            language->traits & LANGUAGE_ARROWS ? model : NULL};
-  struct ir_claims *own = &model->claims;
-  struct language_claims claims = {own->at, own->n, own->capacity, model->atoms.n, model->hash};
-  if (!read_goals(model->arena, diag, options, &atoms, &claims))
-    return false;
-  if (options->lists_conditions)
+  for (uint32_t i = 0; i < options->n_goals; i++)
+    if (!add_goal(language, model, diag, options->goal[i], atoms))
+      return false;
+  struct language_claims claims = claims_of(model);
+  if (options->listing == LANGUAGE_CONDITIONS) {
+    list_conditions(model->arena, options, &atoms, &claims);
     conditions_add_assertions(model, &claims);
-  *own = (struct ir_claims){claims.at, claims.n, claims.capacity};
-  model->hash = claims.hash;
+  } else if (options->listing != LANGUAGE_CLAIMS) {
+    claims = (struct language_claims){.hash = model->hash};
+    model->n_properties = model->claim_start = 0; /* they must not end these searches */
+  }
+  if (options->listing == LANGUAGE_PARTS)
+    conditions_add_parts(model, &claims);
+  for (uint32_t i = 0; i < options->n_values && options->listing == LANGUAGE_VALUES; i++)
+    if (!conditions_add_values(language, model, diag, options->value[i], i, &claims))
+      return false;
+  set_claims(model, claims);
   return true;
 }
 

@@ -19,6 +19,14 @@ struct mutations;
 struct symbols;
 struct ts;
 
+/* The conditions (conditions.h) whose claims replace all others. */
+enum language_listing {
+  LANGUAGE_CLAIMS,     /* none: the claims stay */
+  LANGUAGE_CONDITIONS, /* those of the properties, for vacuity */
+  LANGUAGE_PARTS,      /* the conjuncts of the goals */
+  LANGUAGE_VALUES      /* that an expression has a certain value */
+};
+
 /* How to read a model, as given on the command line. A language ignores the options that it
  * does not support. All zeros are the defaults. */
 struct language_options {
@@ -45,8 +53,9 @@ struct language_options {
   enum premises_use premises; /* applies to all formulas */
   const char *const *goal;    /* the expressions of --reachable, parsed later */
   uint32_t n_goals;
-  /* All claims are replaced by those for their conditions (conditions.h). */
-  bool lists_conditions;
+  const char *const *value; /* those of --values, parsed only for LANGUAGE_VALUES */
+  uint32_t n_values;
+  enum language_listing listing;
   bool acceptance, progress;    /* add claims for accept labels; for progress labels */
   bool sends_may_lose;          /* a send to a full channel loses the message */
   bool end_needs_empty;         /* a valid end needs empty channels */
@@ -172,7 +181,7 @@ bool language_add_measure(const struct language *, struct ir_model *, struct dia
 bool language_add_formula(const struct language *, struct ir_model *, struct diag *,
                           const struct source *, enum premises_use);
 
-/* Adds the claims of the options' goals, and then follows `lists_conditions`. False after
+/* Adds the claims of the options' goals, and then follows `listing`. False after
  * errors. */
 bool language_add_goals(const struct language *, struct ir_model *, struct diag *,
                         const struct language_options *);

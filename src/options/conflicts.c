@@ -150,6 +150,8 @@ static bool check_weak_memory(struct options *o) {
        !(options_entry(OPTION_EXPECT)->commands & 1u << o->command)))
     return options_fail(o, "--full-buffer merge is for checks under --memory-model ra without "
                            "strong fairness: leave it out");
+  if (v[OPTION_VALUES].given && options_have_weak_memory(o))
+    return options_fail(o, "--values is not for weak memory: ask for a value with --reachable");
   if (v[OPTION_FIND_FENCES].given && !options_have_weak_memory(o))
     return options_fail(o, "--find-fences needs --memory-model tso, pso or ra");
   for (uint32_t i = 0; i < COUNT_OF(single) && v[OPTION_FIND_FENCES].given; i++)

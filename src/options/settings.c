@@ -17,7 +17,7 @@ static bool is_recorded(enum option option) {
       OPTION_COLOR,          OPTION_COMPILER,    OPTION_HELP,       OPTION_JUNIT,
       OPTION_THREADS,        OPTION_MPI,         OPTION_PROFILE,    OPTION_FAIL_VACUOUS,
       OPTION_NO_AUDIT,       OPTION_ENGINE,      OPTION_EXPECT,     OPTION_FAIL_FAST,
-      OPTION_NO_ABSTRACTION, OPTION_VARY_ALL};
+      OPTION_NO_ABSTRACTION, OPTION_VARY_ALL,    OPTION_VALUES};
   for (uint32_t i = 0; i < COUNT_OF(omitted); i++)
     if (omitted[i] == option)
       return false;

@@ -12,5 +12,6 @@ report_lib = static_library('report', files(
   'result/checked.c', 'result/cuts.c', 'result/expected.c', 'result/sets.c', 'result/statistics.c', 'result/statistics_json.c', 'result/junit.c',
   'result/fairness.c', 'result/overview.c',
   'result/page.c', 'result/plan.c', 'result/progress.c', 'result/symmetry.c', 'result/unreached.c', 'result/unreached_text.c',
-  'result/profile.c', 'result/properties.c', 'result/vacuous.c', 'result/verdict.c', 'result/weak_memory.c',
+  'result/profile.c', 'result/properties.c', 'result/asked.c',
+  'result/vacuous.c', 'result/verdict.c', 'result/weak_memory.c',
 ), include_directories: include, c_args: traced, dependencies: external, override_options: cold)

@@ -61,10 +61,33 @@ struct outcome_answer {
 /* The name of the safety properties in all reports. */
 #define OUTCOME_SAFETY_TITLE "safety"
 
+/* Why a conjunction is not reachable. All zero if that is not known. */
+struct outcome_parts {
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } never;         /* the conjuncts that hold in no state */
+  bool each_holds; /* each holds in some state */
+};
+
+/* The values that an expression of --values takes in reachable states. */
+struct outcome_values {
+  const char *text;
+  struct outcome_range {
+    int32_t low, high;
+  } * range; /* ascending, with gaps between them */
+  uint32_t n_ranges;
+  bool is_exact;     /* it takes no others */
+  const char **name; /* by value; each may be NULL */
+  uint32_t n_names;
+};
+
 /* The result for one claim or for safety. These are listed only if there were several searches,
  * or one for a claim. */
 struct outcome_claim {
   const char *name, *description; /* the name is NULL for safety */
+  const char *question;           /* as in struct claim */
+  struct outcome_parts parts;
   const char *sentence;
   const char *caveats;    /* the end of `sentence`: outcome_print_caveats(); or NULL */
   const char *trail_file; /* may be NULL */
@@ -165,7 +188,9 @@ struct outcome {
   const struct outcome_cpu *cpu; /* NULL if nothing was searched */
   struct audit_summary audit;
   struct outcome_vacuity vacuity;
-  const struct cuts *cuts; /* those that the searches have met; or NULL */
+  const struct cuts *cuts;             /* those that the searches have met; or NULL */
+  const struct outcome_values *values; /* [n_values] */
+  uint32_t n_values;
   struct outcome_expectations expectations;
   struct outcome_profile profile;
   struct outcome_plain plain;
@@ -259,14 +284,16 @@ const char *outcome_verdict_name(enum outcome_verdict);
 /* NULL under sequential consistency, or if no model was loaded. */
 const struct ts_weak *outcome_weak_memory(const struct outcome *);
 
-/* True if the search was for a goal of --reachable, and found a state in which it holds. */
+/* True if the claim is that of a --reachable, and the error is the run that it asks for. */
+bool outcome_is_witness(const struct claim *, const struct search_error *);
+/* True if the search has found such a run. */
 bool outcome_has_witness(const struct outcome *);
 /* True if it showed that there is none. */
 bool outcome_is_unreachable(const struct outcome *);
 
 /* The exit status: 0 verified, 1 violated or failing as vacuous, 2 rejected, 3 inconclusive.
  * With expectations it is 0 if all are met, 3 if only inconclusive results miss them, and
- * otherwise 1. */
+ * otherwise 1. Without them, values that are not exact turn 0 into 3. */
 int outcome_status(const struct outcome *);
 
 /* One sentence about the error found; false if there is none. */

@@ -58,6 +58,7 @@ enum claim_kind {
 struct claim_condition {
   const char *finding; /* what to report if there is no such state; NULL: it is not known */
   uint32_t subject;    /* the index of that property's claim; TS_NONE: safety */
+  uint32_t number;     /* for --values: its index among those of the expression `subject` */
 };
 
 struct arena;
@@ -166,8 +167,11 @@ struct claim {
   const char *too_large;
   uint32_t n_faults;
   const struct ts_fault *fault;
-  /* For --reachable: the expression, which is the only atom; otherwise NULL. A state in which
-   * it holds violates the claim at once, and that proves the property. */
+  /* For --reachable: its expression or formula; otherwise NULL. What violates the claim is a
+   * *witness*, and proves the property. */
+  const char *question;
+  /* The same if it is an expression. That is the only atom, and a state in which it holds
+   * violates the claim at once. */
   const char *goal;
   const struct ltl_node *formula;          /* its origin, for the front end; or NULL */
   const struct claim_condition *condition; /* may be NULL */

@@ -150,6 +150,7 @@ CASES = {
     "--shortcuts": (["--shortcuts", "none"], [], MODEL),
     "--underlying-net": (["--underlying-net"], [], MODEL),
     "--reachable": (["--reachable", "x == 99"], [], MODEL),
+    "--values": (["--values", "x"], [], MODEL),
     "--profile": (["--profile"], [], MODEL),
     "--token-bits": (["--token-bits", "16"], [], MODEL),
     "--memory-model": (TSO, [], SHARING),

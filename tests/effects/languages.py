@@ -99,7 +99,7 @@ CASES = [
     (["--queries", "OneSafe"], [], MODELS), (["--token-bits", "16"], LESS, MODELS), (SWEEP, SAFETY + LESS, MODELS),
     (["--underlying-net"], [], {**MODELS, "pnml": NET.replace('id="t"', 'id="t" guard="x"')}),
     *((["--property", name], [], {**MODELS, "pnml": STUCK["pnml"]}) for name in ("sound", "live", "reversible")),
-    (["--reachable", "x == 1"], SAFETY, MODELS),
+    (["--reachable", "x == 1"], SAFETY, MODELS), (["--values", "x"], SAFETY, MODELS),
     (["--engine", "symbolic"], SAFETY, {**MODELS, "pnml": STUCK["pnml"]}),
     (["--order", "best:x"], SAFETY + LESS, MODELS),
     *((words + TSO, [], {**MODELS, "pml": SHARING}) for words in [[], *WEAK, ["--full-buffer", "stop"], ["--find-fences"]]),

@@ -14,6 +14,8 @@
 #include "base/file.h"
 #include "base/process.h"
 #include "base/terminal.h"
+#include "report/result/asked.h"
+#include "report/result/cuts.h"
 #include "report/result/expected.h"
 #include "report/result/junit.h"
 #include "report/result/plan.h"
@@ -141,6 +143,12 @@ static void print_remarks(const struct child *c, const struct outcome *outcome,
   const bool quiet = c->o->value[OPTION_QUIET].given;
   if (quiet)
     vacuous_print(outcome, "warning: ", false, texts->file[CHILD_MESSAGES]);
+  if (c->test_suffix == NULL && c->hooks == NULL) {
+    asked_print_goals(outcome, "    ", UINT32_MAX, config_color(c->o, stdout),
+                      texts->file[CHILD_REMARKS]);
+    cuts_print(outcome, "    ", texts->file[CHILD_REMARKS]);
+  }
+  asked_print_values(outcome, "    ", texts->file[CHILD_REMARKS]);
   vacuous_print(outcome, "    ", config_color(c->o, stdout), texts->file[CHILD_REMARKS]);
   if (c->test_suffix == NULL && !c->o->value[OPTION_NO_DEADLOCK].given &&
       !(c->hooks != NULL && outcome_skips_deadlocks(outcome)))

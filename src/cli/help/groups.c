@@ -13,7 +13,7 @@ static const struct {
     {"Common options", ""},
     {"Properties",
      " claim-file no-deadlock no-assertions unfair keep-going fail-fast expect max-errors "
-     "fail-vacuous vary-all "},
+     "fail-vacuous vary-all values "},
     {"Output",
      " details trail all-trails junit stats profile warn diagnostics force color help "},
     {"Limits and long runs",

@@ -154,10 +154,9 @@ static void adopt_fault(struct open_trail *s) {
     s->file.error = found;
 }
 
-/* True if the trail shows that an expression of --reachable can hold. */
+/* True if the trail shows what --reachable has asked for. */
 static bool open_trail_is_witness(const struct open_trail *s) {
-  return s->product != NULL && s->claim.goal != NULL && s->file.error.kind == SEARCH_CLAIM &&
-         !s->file.error.in_last_event;
+  return s->product != NULL && outcome_is_witness(&s->claim, &s->file.error);
 }
 
 /* In an unchanged model the number suffices, and a later version may word the error anew. */

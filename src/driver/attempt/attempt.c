@@ -25,7 +25,7 @@
 /* One witness answers --reachable, so its search neither goes on nor numbers its trails. */
 static bool is_for_goal(const struct attempt *a) {
   const struct claim *claim = a->system.base->shape->product_of;
-  return claim != NULL && claim->goal != NULL;
+  return claim != NULL && claim->question != NULL;
 }
 
 static void set_options(struct attempt *a) {

@@ -186,6 +186,7 @@ struct outcome_claim judge_unsearched(const struct loaded *l, const struct plan_
   const struct claim *claim = claim_of(l, task);
   return (struct outcome_claim){.name = claim == NULL ? NULL : claim->name,
                                 .description = description_of(claim),
+                                .question = claim == NULL ? NULL : claim->question,
                                 .sentence = arena_printf(l->arena, "not searched: %s", why),
                                 .verdict = OUTCOME_INCONCLUSIVE,
                                 .guarantee = SEARCH_PARTIAL,
@@ -220,6 +221,7 @@ struct outcome_claim judge_task(const struct loaded *l, const struct plan_task *
   return (struct outcome_claim){
       .name = claim == NULL ? NULL : claim->name,
       .description = description_of(claim),
+      .question = claim == NULL ? NULL : claim->question,
       .sentence = text_of(l->arena, outcome, outcome_print_sentence),
       .caveats = text_of(l->arena, outcome, outcome_print_caveats),
       .is_complete = outcome_gate(outcome) == SEARCH_VERIFIED,

@@ -190,8 +190,9 @@ static struct config_plan plan_of(const struct options *o, const struct config *
                             ANY_GIVEN(o, OPTION_ACTION_ORDER, OPTION_PROGRESS);
   struct config_plan p = {
       .is_manual = names_method || c->limits.keeps_going,
-      .names_property = ANY_GIVEN(o, OPTION_PROPERTY, OPTION_INVARIANT, OPTION_LTL,
-                                  OPTION_CLAIM, OPTION_REACHABLE, OPTION_QUERIES),
+      .names_property =
+          ANY_GIVEN(o, OPTION_PROPERTY, OPTION_INVARIANT, OPTION_LTL, OPTION_CLAIM,
+                    OPTION_REACHABLE, OPTION_VALUES, OPTION_QUERIES),
       .chooses_methods = !names_search && !c->limits.keeps_going,
       .may_use_sets = v[OPTION_ENGINE].number == OPTIONS_ENGINE_AUTO && !names_storage &&
                       !names_bound && !c->model.warns_of_truncation,

@@ -88,6 +88,7 @@ void front_end_language(const struct options *o, const struct config *c, struct 
                                    : text;
   how->define = define;
   how->goal = texts(arena, o, OPTION_REACHABLE, &how->n_goals);
+  how->value = texts(arena, o, OPTION_VALUES, &how->n_values);
   how->include = texts(arena, o, OPTION_INCLUDE, &how->n_includes);
   how->claim_file = texts(arena, o, OPTION_CLAIM_FILE, &how->n_claim_files);
   how->link = texts(arena, o, OPTION_LINK, &how->n_links);

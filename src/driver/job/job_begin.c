@@ -79,9 +79,9 @@ static void announce_error(void *context, const struct ts_shape *shape, uint32_t
   job->tasks.active->is_announced = true;
   progress_end(&job->reporter.line);
   const struct claim *claim = shape->product_of;
-  if (claim != NULL && claim->goal != NULL)
-    fprintf(o->messages, "note: %s is reachable; shortening a run of %s steps\n", claim->goal,
-            number_grouped(n_events).at);
+  if (claim != NULL && claim->question != NULL)
+    fprintf(o->messages, "note: %s is reachable; shortening a run of %s steps\n",
+            claim->question, number_grouped(n_events).at);
   else
     fprintf(o->messages, "note: %s is violated; shortening a counterexample of %s steps\n",
             claim == NULL ? "a property" : claim->description, number_grouped(n_events).at);

@@ -37,7 +37,9 @@ static void publish(struct job *job, struct attempt *a) {
   const bool writes = suffix != NULL ? !expect_violation(plan, a->task)
                                      : job->writes_trail || plan->config->output.trail != NULL;
   const uint32_t number = attempt_task(a) + 1;
-  if (!plan->o->is_for_spin && judge_is_of_system(a->outcome.system, &a->result.error))
+  const struct claim *claim = a->outcome.shape->product_of;
+  if (!plan->o->is_for_spin && (claim == NULL || claim->question == NULL) &&
+      judge_is_of_system(a->outcome.system, &a->result.error))
     claim_end_blame(a->system.base, &a->result.error, a->n_merged > 0, plan->loaded->budget);
   else
     claim_end_trim(a->system.base, &a->result.error, plan->loaded->budget);
@@ -47,7 +49,6 @@ static void publish(struct job *job, struct attempt *a) {
   if (same != NULL || (job->tasks.violation != NULL && !writes))
     return;
   a->rerun = *job->rerun;
-  const struct claim *claim = a->outcome.shape->product_of;
   if (suffix != NULL)
     rerun_suffix(&a->rerun,
                  job->tasks.violation == NULL
@@ -159,10 +160,11 @@ static void write_witnesses(struct job *job) {
   for (uint32_t i = 0, number = 0; i < plan->n_tasks; i++) {
     struct attempt *a = tasks_for_report(&job->tasks, i);
     const uint32_t claim = plan->task[i].claim;
-    if (claim != TS_NONE && plan->loaded->ts->shape->claim[claim].goal != NULL)
+    if (claim != TS_NONE && plan->loaded->ts->shape->claim[claim].question != NULL)
       number++;
     if (!job->tasks.at[i].is_done || !attempt_has_witness(a))
       continue;
+    claim_end_trim(a->system.base, &a->result.error, plan->loaded->budget);
     a->rerun = *job->rerun;
     if (!(job->writes_trail || is_named) ||
         (!takes_name &&

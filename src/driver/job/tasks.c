@@ -256,7 +256,7 @@ static bool is_redundant(const struct job_tasks *tasks, uint32_t implied) {
   for (uint32_t i = 0; i < implied; i++) {
     const struct job_task *task = &tasks->at[i];
     const struct attempt *a = task->attempt;
-    if (plan->loaded->ts->shape->claim[plan->task[i].claim].goal != NULL)
+    if (plan->loaded->ts->shape->claim[plan->task[i].claim].question != NULL)
       continue;
     if (task->is_done ? a->result.limit != SEARCH_NO_LIMIT || !a->outcome.is_partial ||
                             (a->outcome.verdict == OUTCOME_VIOLATED && !a->search.keep_going)

@@ -29,6 +29,7 @@ static const struct {
     {OPTION_NO_ASSERTIONS, 0, LANGUAGE_SPIN, false},
     {OPTION_MEMORY_MODEL, ~(UINT64_C(1) << TS_SC), LANGUAGE_SPIN, false},
     {OPTION_LINK, 0, LANGUAGE_SPIN, false},
+    {OPTION_VALUES, 0, LANGUAGE_STATEMENTS, false},
     {OPTION_UNFAIR, 0, LANGUAGE_STATEMENTS, false},
     {OPTION_ALLOW_C, 0, LANGUAGE_DEFINES, true}, /* the languages that can hold C */
     {OPTION_TOKEN_BITS, 0, LANGUAGE_TOKENS, false},

@@ -84,6 +84,8 @@ static bool add_claims(struct loaded *l, const char **unreadable) {
     if (source == NULL || !language_add_automaton(l->language, l->model, l->diag, source))
       return false;
   }
+  if (l->how.listing == LANGUAGE_VALUES) /* the model's own warnings have been shown */
+    l->diag = diag_open(l->arena);
   return language_add_goals(l->language, l->model, l->diag, &l->how);
 }
 

@@ -31,7 +31,9 @@ static bool compile(struct variants *v, struct variant *variant) {
   if (key->layout_size != v->first.key.layout_size)
     original.process_slots = key->layout_size;
   if (key->conditions) {
-    original.how.lists_conditions = original.shares_searches = true;
+    original.how.listing = (enum language_listing)key->conditions;
+    original.how.ignores_assertions |= key->conditions != LANGUAGE_CONDITIONS;
+    original.shares_searches = true;
     original.how.backward = original.how.lists_predecessors = false;
     original.how.condition = v->invariant;
     original.how.n_conditions = v->n_invariants;

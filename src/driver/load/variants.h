@@ -15,7 +15,7 @@ struct variant_key {
   uint32_t layout_size; /* process slots; for a net, bits per counter (0: as loaded) */
   uint32_t slice;       /* 1 + the query whose slice of a net it is; 0: the whole model */
   uint32_t is_brief;    /* 1: as in struct loaded */
-  uint32_t conditions;  /* 1: its claims are the conditions of the properties, for vacuity */
+  uint32_t conditions;  /* enum language_listing: what replaces its claims */
 };
 
 struct variant {

@@ -5,6 +5,7 @@
 
 #include "base/source.h"
 #include "base/terminal.h"
+#include "report/result/asked.h"
 #include "report/result/cuts.h"
 #include "report/result/expected.h"
 #include "report/result/profile.h"
@@ -205,7 +206,7 @@ void print_warnings(const struct variants *variants, const struct loaded *search
 static void print_verdict(const struct loaded *l, const struct outcome *outcome, FILE *out) {
   outcome_print_answers(outcome, out);
   if (outcome->n_answers == 0 || outcome->result == NULL) {
-    outcome_print_verdict(outcome, out, config_color(l->o, out));
+    asked_print_with_verdict(outcome, UINT32_MAX, config_color(l->o, out), out);
   } else if (outcome->n_claims > 0) {
     outcome_print_word(outcome->claim->verdict, out, config_color(l->o, out));
     fprintf(out, "%s\n", outcome->claim->sentence);
@@ -231,15 +232,16 @@ static void print_quietly(const struct loaded *l, const struct outcome *outcome,
     outcome_note_deadlocks(outcome, "", l->o->messages);
 }
 
-/* A file is read from its top, so the verdict comes first. It is repeated as the last line
- * after long output or a long search. The reasons why it is vacuous stand next to it. */
+/* A file is read from its top, so the answers and the verdict come first. It is repeated as the
+ * last line after long output or a long search. The reasons why it is vacuous stand next to it.
+ */
 static void print_in_full(const struct loaded *l, const struct outcome *outcome,
                           const struct rerun *rerun, FILE *out) {
   const bool all = l->config.output.has_stats, color = config_color(l->o, out);
   const bool is_whole = all || l->config.output.has_details;
   print_verdict(l, outcome, out);
   vacuous_print(outcome, "", color, out);
-  cuts_print(outcome, out);
+  cuts_print(outcome, "", out);
   if (outcome->result == NULL)
     return;
   print_counterexample(l, outcome, rerun, out);
@@ -264,7 +266,7 @@ static void print_in_full(const struct loaded *l, const struct outcome *outcome,
   if (is_long && (outcome->n_answers == 0 || outcome->verdict == OUTCOME_VIOLATED)) {
     fputc('\n', out);
     vacuous_print(outcome, "", color, out);
-    cuts_print(outcome, out);
+    cuts_print(outcome, "", out);
     outcome_print_verdict(outcome, out, color);
   }
 }

@@ -8,6 +8,7 @@
 
 #include "base/capture.h"
 #include "base/terminal.h"
+#include "report/result/asked.h"
 #include "report/result/cuts.h"
 #include "report/result/expected.h"
 #include "report/result/vacuous.h"
@@ -19,6 +20,7 @@
 
 enum {
   MIN_BODY = 6,    /* lines, even if the head then leaves the screen */
+  MAX_GOALS = 3,   /* answers to --reachable in the head */
   RESUME_LINES = 3 /* of the note that follows the report, rerun_print_resume() */
 };
 
@@ -31,7 +33,7 @@ struct screen {
 };
 
 static void print_head(const struct screen *s, FILE *out) {
-  outcome_print_verdict(s->run, out, s->color);
+  asked_print_with_verdict(s->run, MAX_GOALS, s->color, out);
 }
 
 static void print_body(const struct screen *s, FILE *out) {
@@ -44,7 +46,7 @@ static void print_body(const struct screen *s, FILE *out) {
   }
   weak_memory_print_plain(s->run, out);
   vacuous_print(s->run, "", s->color, out);
-  cuts_print(s->run, out);
+  cuts_print(s->run, "", out);
   if (s->run->audit.failure != NULL)
     audit_summary_print(&s->run->audit, out);
   const struct outcome searched = outcome_for_stats(s->run);

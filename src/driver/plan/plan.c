@@ -290,7 +290,7 @@ static void warn_no_por(const struct plan *p) {
 /* Partial order reduction of a product preserves only what the claim accepts. */
 bool plan_covers(const struct claim *claim, const struct search_options *search) {
   return claim == NULL ||
-         (claim->goal == NULL && claim_follows_all(claim) && search->reduce.kind == NULL);
+         (claim->question == NULL && claim_follows_all(claim) && search->reduce.kind == NULL);
 }
 
 static void note_unused_fairness(const struct plan *p) {
@@ -355,9 +355,11 @@ static const char *choose_tasks(struct plan *p) {
   struct plan_task *task =
       ARENA_ARRAY(p->loaded->arena, shape->n_claims + 2u + p->queries.n, struct plan_task);
   uint32_t n = 0;
-  for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (is_chosen(p->config, &shape->claim[i]) && shape->claim[i].goal == NULL)
-      n++;
+  bool seeks_run = false;
+  for (const struct claim *c = shape->claim; c < shape->claim + shape->n_claims; c++) {
+    n += is_chosen(p->config, c) && c->question == NULL ? 1 : 0;
+    seeks_run |= c->question != NULL && c->goal == NULL;
+  }
   const bool states = requests_safety(p, n);
   p->task = task;
   p->n_tasks = 0;
@@ -368,7 +370,7 @@ static const char *choose_tasks(struct plan *p) {
   for (uint32_t i = 0; i < shape->n_claims; i++)
     if (is_chosen(p->config, &shape->claim[i]))
       task[p->n_tasks++] = (struct plan_task){.claim = i, .formula = net_plan_formula(p, i)};
-  if (n == 0 && shape->n_unchecked == 0)
+  if (n == 0 && shape->n_unchecked == 0 && !seeks_run)
     p->methods.combination.asked |= RULES_SAFETY_ONLY;
   if (!states && p->beside_queries == NULL)
     p->methods.combination.asked |= RULES_LIVENESS_ONLY;

@@ -1,5 +1,4 @@
-/* conditions.c - finds the conditions of verified properties that are never true. See
- * vacuity.h.
+/* conditions.c - finds the conditions that are never true. See vacuity.h.
  *
  * The searches for the properties cannot tell: a claim follows only some runs, and reductions
  * preserve only what it observes. So this searches a variant of the model whose claim i is
@@ -37,7 +36,11 @@ enum {
   COST_WORK = 1024 /* the work between two looks at the cost */
 };
 
+/* In `is_met`: a state of an abstraction satisfies the condition. */
+enum { ROUGHLY = 2 };
+
 struct tests {
+  const struct conditions_client *client;
   const struct job_sets *sets; /* has the parts of the job */
   struct outcome_vacuity *out;
   struct variant *variant; /* the one that is searched, or NULL */
@@ -45,10 +48,19 @@ struct tests {
   uint8_t *is_met;         /* by condition: a state satisfies it, or it is not wanted */
   uint64_t cost_left;      /* for all further searches */
   uint32_t premises; /* the only open condition, if that is met by a cycle; otherwise TS_NONE */
+  bool is_whole;     /* as in struct conditions_visit */
 };
 
 static const struct ts *model_of(const struct tests *t) {
   return t->variant->loaded->ts;
+}
+
+static bool lists_values(const struct tests *t) {
+  return t->client->listing == LANGUAGE_VALUES;
+}
+
+static bool needs_whole(const struct tests *t) {
+  return lists_values(t) && t->client->needs_whole(t->client->context, t->is_met);
 }
 
 static bool has_open(const struct tests *t) {
@@ -68,7 +80,11 @@ static bool is_satisfied(const struct claim *claim, uint64_t letter) {
 /* Marks the conditions that hold in a state in `block`, which is `is_met` or a partition's copy
  * of that. True if one is new. An atom that raises a model error counts as false. */
 static bool mark(const void *tests, void *block, const uint8_t *state, uint32_t length) {
-  const struct ts *ts = model_of(tests);
+  const struct tests *t = tests;
+  const struct ts *ts = model_of(t);
+  if (lists_values(t))
+    return t->client->mark(t->client->context, ts,
+                           (struct conditions_visit){state, length, block, t->is_whole});
   const struct claim *last = NULL; /* the conditions of one formula share its letter */
   uint8_t *is_met = block;
   uint64_t letter = 0;
@@ -127,7 +143,7 @@ static bool load(struct tests *t, unsigned reductions, bool wants_control) {
       .reductions = reductions & ~sets->tasks->settings->distrusted,
       .control = wants_control,
       .layout_size = MAX_OF(sets->saved.layout_size, sets->tasks->settings->layout_size),
-      .conditions = 1};
+      .conditions = t->client->listing};
   unload(t);
   t->variant = variants_take(sets->tasks->variants, key, NULL);
   t->out->lacks_memory |= t->variant == NULL && !stop_is_due(sets->stop);
@@ -136,13 +152,17 @@ static bool load(struct tests *t, unsigned reductions, bool wants_control) {
 
 /* An attempt with these methods and the claims of the open conditions; NULL without memory. */
 static struct attempt *begin(struct tests *t, struct search_options methods) {
+  static const char *const title[] = {[LANGUAGE_CONDITIONS] = "vacuity",
+                                      [LANGUAGE_PARTS] = "parts of a goal",
+                                      [LANGUAGE_VALUES] = "values"};
   const struct claim **open =
       ARENA_ARRAY(t->sets->plan->loaded->arena, t->n, const struct claim *);
   uint32_t n = 0;
   for (uint32_t i = 0; i < t->n; i++)
     if (!t->is_met[i])
       open[n++] = &model_of(t)->shape->claim[i];
-  struct attempt *a = job_begin_aside(t->sets->job, t->variant, "vacuity", methods);
+  struct attempt *a =
+      job_begin_aside(t->sets->job, t->variant, title[t->client->listing], methods);
   if (a != NULL && (methods.engine != NULL ? attempt_take_claim(a, open[0])
                                            : attempt_show_claims(a, open, n)))
     return a;
@@ -163,6 +183,7 @@ static bool search(struct tests *t, struct search_options methods) {
                                          merge_block};
   methods.store = (struct search_store_options){.kind = store_kinds[0], .migrates = true};
   methods.as_found = true;
+  methods.keep_going = lists_values(t);
   if (t->premises == TS_NONE) {
     methods.visit = visit;
     methods.visitor = t;
@@ -198,6 +219,7 @@ static bool search_plain(struct tests *t) {
   options.order = (struct search_order_options){.kind = frontier_by_name("dfs"),
                                                 .siblings = SEARCH_SHUFFLED};
   options.limit.states = t->sets->plan->config->plan.first_states;
+  t->is_whole = true;
   if (search(t, options))
     return true;
   options.order = methods_of(t).order;
@@ -213,18 +235,23 @@ static bool search_reduced(struct tests *t) {
   struct search_options options = methods_of(t);
   options.limit.states =
       STATES_FACTOR * MIN_OF(t->sets->costs->totals.states, INT32_MAX) + MIN_STATES;
+  if (lists_values(t))
+    options.limit.states = plan->config->limits.states;
   if (plan->config->methods.reductions.is_given) {
     r.of_model = plan->loaded->reductions;
     r.kind = plan->loaded->wants_control ? reductions_automatic() : NULL;
   }
   if ((t->sets->tasks->settings->distrusted & REDUCE_POR) || options.fairness == SEARCH_STRONG)
     r.kind = NULL;
+  t->is_whole = needs_whole(t);
+  if (t->is_whole)
+    r.of_model &= ~(unsigned)(REDUCE_SYMMETRY | REDUCE_CALLS | REDUCE_STAY);
   if (!may_search(t) || !load(t, r.of_model, r.kind != NULL))
     return false;
   if (r.kind != NULL && model_of(t)->shape->control != NULL)
     options.reduce = (struct search_reduce_options){.kind = r.kind, .automatic = true};
   const bool has_threads =
-      options.engine == NULL &&
+      options.engine == NULL && !t->is_whole &&
       (plan->ranks == NULL || (plan->threads.n > 1 && !model_of(t)->is_serial));
   for (uint32_t i = 0; i < plan->n_tasks && has_threads; i++)
     if (task[i].attempt != NULL && task[i].attempt->result.parallel.partitions > 0)
@@ -237,12 +264,12 @@ static bool search_reduced(struct tests *t) {
 
 /* Uses the reductions and the variable order with which the symbolic engine has found `answer`.
  * A condition counts as met unless its claim holds. */
-static bool search_sets(struct tests *t, const struct attempt *answer) {
+static bool search_sets(struct tests *t, const struct attempt *answer, bool may_abstract) {
   const struct job_sets *sets = t->sets;
   if (!has_open(t) || !may_search(t) || !load(t, answer->variant->key.reductions, false))
     return !has_open(t);
   struct symbolic_options options = sets_options(sets->plan, t->variant->loaded);
-  options.abstracts = answer->outcome.abstracted != NULL;
+  options.abstracts = may_abstract && answer->outcome.abstracted != NULL;
   options.zeroes = answer->result.stats.sets.zeroed > 0;
   options.order = sets->stats.sets.is_used ? sets->stats.sets.order + 1 : 0;
   struct attempt *a = begin(t, (struct search_options){.fairness = methods_of(t).fairness});
@@ -251,8 +278,8 @@ static bool search_sets(struct tests *t, const struct attempt *answer) {
   const bool is_proof =
       job_prove_on_sets(sets->job, a, options, t->cost_left / SYMBOLIC_WORK_COST * SETS_FACTOR);
   for (uint32_t i = 0, k = 0; i < t->n; i++)
-    if (!t->is_met[i])
-      t->is_met[i] = a->riders.shown[k++] == NULL;
+    if (!t->is_met[i] && a->riders.shown[k++] == NULL)
+      t->is_met[i] = options.abstracts ? ROUGHLY : 1;
   if (a->result.limit == SEARCH_ABANDONED)
     t->cost_left = 0;
   end(t, a);
@@ -269,21 +296,50 @@ static const struct attempt *answer_by_sets(const struct job_tasks *tasks) {
   return NULL;
 }
 
-/* Searches for the open conditions, and reports those that cannot be met. False if that is not
- * settled. An abstraction can show that a condition is never true, but not that it is met. */
-static bool settle(struct tests *t, const struct conditions_client *client) {
+/* True if some conditions were met only in an abstraction. */
+static bool reopen_rough(struct tests *t) {
+  const bool has_any = memchr(t->is_met, ROUGHLY, t->n) != NULL;
+  for (uint32_t i = 0; i < t->n; i++)
+    t->is_met[i] = t->is_met[i] == 1;
+  return has_any;
+}
+
+/* Any search but a whole one may end with the news that it takes one. */
+static bool search_values(struct tests *t, const struct attempt *by_sets) {
+  if (t->client->is_brief)
+    return search_plain(t);
+  if (by_sets != NULL && !needs_whole(t)) {
+    bool is_settled = search_sets(t, by_sets, true);
+    if (reopen_rough(t))
+      is_settled = search_sets(t, by_sets, false);
+    if (is_settled && !needs_whole(t))
+      return true;
+  }
+  return search_reduced(t) && (t->is_whole || !needs_whole(t) || search_reduced(t));
+}
+
+/* Searches for the open conditions, and reports on them. False if some are not settled. An
+ * abstraction can show that a condition is never true, but not that it is met. */
+static bool settle(struct tests *t) {
+  const struct conditions_client *client = t->client;
   const struct attempt *by_sets = answer_by_sets(t->sets->tasks);
   const bool tries_plain =
       by_sets == NULL || by_sets->outcome.abstracted != NULL || t->premises != TS_NONE;
-  const bool is_settled = (tries_plain && search_plain(t)) ||
-                          (by_sets != NULL && search_sets(t, by_sets)) || search_reduced(t);
-  for (uint32_t i = 0; i < t->n && is_settled; i++)
-    if (!t->is_met[i])
+  const bool is_settled = lists_values(t)
+                              ? search_values(t, by_sets)
+                              : (tries_plain && search_plain(t)) ||
+                                    (by_sets != NULL && search_sets(t, by_sets, true)) ||
+                                    search_reduced(t);
+  for (uint32_t i = 0; i < t->n && t->variant != NULL; i++)
+    if (!t->is_met[i] && is_settled && client->report != NULL)
       client->report(client->context, &model_of(t)->shape->claim[i]);
-  return is_settled;
+    else if (t->is_met[i] == 1 && client->meet != NULL)
+      client->meet(client->context, &model_of(t)->shape->claim[i]);
+  return is_settled && t->variant != NULL;
 }
 
-static bool test_all(struct tests *t, const struct conditions_client *client) {
+static bool test_all(struct tests *t) {
+  const struct conditions_client *client = t->client;
   if (!load(t, 0, false))
     return false;
   const struct ts_shape *shape = model_of(t)->shape;
@@ -298,13 +354,13 @@ static bool test_all(struct tests *t, const struct conditions_client *client) {
     t->is_met[i] = !is_wanted || c->finding == NULL || !invariant_is(shape, &shape->claim[i]);
     needs_cycle[i] = is_wanted && shape->claim[i].n_pairs > 0;
   }
-  is_complete &= settle(t, client);
+  is_complete &= settle(t);
   for (t->premises = 0; t->premises < t->n; t->premises++) {
     if (!needs_cycle[t->premises])
       continue;
     memset(t->is_met, true, t->n);
     t->is_met[t->premises] = false;
-    is_complete &= (t->variant != NULL || load(t, 0, false)) && settle(t, client);
+    is_complete &= (t->variant != NULL || load(t, 0, false)) && settle(t);
   }
   return is_complete;
 }
@@ -313,20 +369,24 @@ static bool test_all(struct tests *t, const struct conditions_client *client) {
 bool conditions_test(const struct job_sets *sets, struct outcome_vacuity *out, uint64_t cost,
                      const struct conditions_client *client) {
   const struct loaded *l = sets->plan->loaded;
-  if (loaded_runs_c(l) || ts_notes(l->ts->shape)->claim_start != 0 || stop_is_due(sets->stop) ||
-      sets->audit->has_disagreement)
+  const bool is_vacuity = client->listing == LANGUAGE_CONDITIONS;
+  const bool is_unlimited = is_vacuity
+                                ? l->config.properties.fails_if_vacuous
+                                : client->listing == LANGUAGE_VALUES && !client->is_brief;
+  if (loaded_runs_c(l) || (is_vacuity && ts_notes(l->ts->shape)->claim_start != 0) ||
+      stop_is_due(sets->stop) || sets->audit->has_disagreement)
     return false;
   struct tests *t = ARENA_NEW(l->arena, struct tests);
   volatile bool is_complete = false;
   jmp_buf out_of_memory;
-  *t = (struct tests){
-      .sets = sets,
-      .out = out,
-      .premises = TS_NONE,
-      .cost_left = l->config.properties.fails_if_vacuous ? UINT64_MAX : MAX_OF(cost, MIN_COST)};
+  *t = (struct tests){.client = client,
+                      .sets = sets,
+                      .out = out,
+                      .premises = TS_NONE,
+                      .cost_left = is_unlimited ? UINT64_MAX : MAX_OF(cost, MIN_COST)};
   jmp_buf *const outer = arena_guard(l->arena, &out_of_memory);
   if (setjmp(out_of_memory) == 0)
-    is_complete = test_all(t, client);
+    is_complete = test_all(t);
   else
     out->lacks_memory = true;
   tasks_unwind(sets->tasks, NULL);

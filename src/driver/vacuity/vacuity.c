@@ -202,7 +202,7 @@ static bool examine(struct findings *f, uint32_t task) {
   const uint32_t number = f->tasks->plan->task[task].claim, before = f->list.n;
   const struct claim *claim = number == TS_NONE ? NULL : &f->l->ts->shape->claim[number];
   if (!is_verified(f->tasks, task) ||
-      (claim != NULL && (claim->goal != NULL || claim_is_label(claim))))
+      (claim != NULL && (claim->question != NULL || claim_is_label(claim))))
     return false;
   find_labels(f, task);
   if (claim != NULL && f->list.n == before)
@@ -219,7 +219,10 @@ static void find_all(struct findings *f) {
   for (uint32_t i = 0; i < f->tasks->plan->n_tasks; i++)
     asks |= f->asks[i] = examine(f, i);
   if (asks && !conditions_test(f->sets, f->out, f->cost,
-                               &(struct conditions_client){f, is_wanted, add_condition}))
+                               &(struct conditions_client){.context = f,
+                                                           .listing = LANGUAGE_CONDITIONS,
+                                                           .is_wanted = is_wanted,
+                                                           .report = add_condition}))
     f->out->is_complete = false;
 }
 

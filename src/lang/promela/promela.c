@@ -260,6 +260,7 @@ static const char *join_texts(struct arena *arena, const char *before, const cha
 static const char *later_texts(struct arena *arena, const struct language_options *o) {
   const char *text = join_texts(arena, "", o->condition, o->n_conditions);
   text = join_texts(arena, text, o->formula, o->n_formulas);
+  text = join_texts(arena, text, o->value, o->n_values);
   return join_texts(arena, text, o->goal, o->n_goals);
 }
 

@@ -72,14 +72,14 @@ static struct sentence sentence_of(const struct cuts_entry *e) {
   return s;
 }
 
-void cuts_print(const struct outcome *run, FILE *out) {
+void cuts_print(const struct outcome *run, const char *head, FILE *out) {
   const uint32_t n = count(run), shown = n > MAX_LINES ? MAX_LINES - 1 : n;
   for (uint32_t i = 0; i < shown; i++) {
     const struct cuts_entry *e = &run->cuts->at[i];
-    fprintf(out, "note: %s (%s:%u)\n", sentence_of(e).at, e->file, e->line);
+    fprintf(out, "%snote: %s (%s:%u)\n", head, sentence_of(e).at, e->file, e->line);
   }
   if (shown < n)
-    fprintf(out, "note: %s%u more such notes, which --json lists\n",
+    fprintf(out, "%snote: %s%u more such notes, which --json lists\n", head,
             run->cuts->has_more ? "over " : "", n - shown);
 }
 

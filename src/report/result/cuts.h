@@ -25,7 +25,7 @@ struct cuts {
 void cuts_add(struct cuts *, const struct ts_cut *, int32_t value, int32_t kept);
 
 /* A line for each of the first few, if the outcome is a proof. */
-void cuts_print(const struct outcome *, FILE *);
+void cuts_print(const struct outcome *, const char *head, FILE *);
 /* The JSON key "notes". */
 void cuts_write(const struct outcome *, struct json *);
 

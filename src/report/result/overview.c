@@ -99,7 +99,7 @@ static void print_violation(const struct outcome *run, const struct outcome_clai
                             FILE *out) {
   char text[100];
   if (c->error == SEARCH_NO_ERROR)
-    snprintf(text, sizeof text, "it holds in no state");
+    snprintf(text, sizeof text, "it is not reachable");
   else if (c->stops)
     snprintf(text, sizeof text, "by a run that stops");
   else if (c->excluded_by != SEARCH_UNFAIR && ts_may_state_fairness(run->shape))

@@ -8,6 +8,7 @@
 #include "report/outcome.h"
 #include "report/result/abstracted.h"
 #include "report/result/activities.h"
+#include "report/result/asked.h"
 #include "report/result/cuts.h"
 #include "report/result/expected.h"
 #include "report/result/fairness.h"
@@ -102,6 +103,7 @@ static void write_claims(struct json *json, const struct outcome *run) {
     json_put_bool(json, "shared", c->is_shared);
     abstracted_write(c->abstracted, c->faultless, json);
     json_put_string(json, "trail", c->trail_file);
+    asked_write_parts(c, json);
     json_close_object(json);
   }
   json_close_array(json);
@@ -469,6 +471,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   unreached_write(&json, run);
   vacuous_write(run, &json);
   cuts_write(run, &json);
+  asked_write_values(run, &json);
   expected_write(run, &json);
   profile_write(run, &json);
   json_put_string(&json, "limit",

@@ -18,15 +18,26 @@
 #include <math.h>
 #include <string.h>
 
-/* The expression of --reachable that the search was for, or NULL. */
+/* The expression or formula of --reachable that the search was for, or NULL. */
 static const char *goal_of(const struct outcome *run) {
-  return run->shape == NULL || run->shape->product_of == NULL ? NULL
-                                                              : run->shape->product_of->goal;
+  return run->shape == NULL || run->shape->product_of == NULL
+             ? NULL
+             : run->shape->product_of->question;
+}
+
+/* What follows its text if there is no witness. */
+static const char *nowhere(const struct outcome *run) {
+  return run->shape->product_of->goal != NULL ? "holds in no state" : "holds in no run";
+}
+
+bool outcome_is_witness(const struct claim *claim, const struct search_error *error) {
+  return claim->question != NULL && (error->kind == SEARCH_ACCEPTANCE ||
+                                     (error->kind == SEARCH_CLAIM && !error->in_last_event));
 }
 
 bool outcome_has_witness(const struct outcome *run) {
-  return goal_of(run) != NULL && run->result->error.kind == SEARCH_CLAIM &&
-         !run->result->error.in_last_event;
+  return goal_of(run) != NULL &&
+         outcome_is_witness(run->shape->product_of, &run->result->error);
 }
 
 bool outcome_is_unreachable(const struct outcome *run) {
@@ -138,7 +149,10 @@ int outcome_status(const struct outcome *run) {
   const int status = status_of(fails     ? OUTCOME_VIOLATED
                                : expects ? expected_verdict(run)
                                          : run->verdict);
-  return status == EXIT_OK && run->vacuity.is_cut ? EXIT_INCONCLUSIVE : status;
+  bool is_cut = run->vacuity.is_cut;
+  for (uint32_t i = 0; i < run->n_values && !expects; i++)
+    is_cut |= !run->values[i].is_exact;
+  return status == EXIT_OK && is_cut ? EXIT_INCONCLUSIVE : status;
 }
 
 /* Appends " (file:line)" if the position is known. */
@@ -160,8 +174,9 @@ static bool claim_text(const struct search_error *error, const struct claim *cla
                        size_t size) {
   if (error->kind == SEARCH_CLAIM && error->in_last_event)
     return false;
-  if (error->kind == SEARCH_CLAIM && claim->goal != NULL)
-    snprintf(text, size, "'%s' holds", claim->goal);
+  if (outcome_is_witness(claim, error))
+    snprintf(text, size, claim->goal != NULL ? "'%s' holds" : "a run satisfies '%s'",
+             claim->question);
   else if (error->kind == SEARCH_CLAIM)
     snprintf(text, size,
              claim->kind == CLAIM_FORMULA     ? "%s does not hold"
@@ -185,7 +200,7 @@ static bool claim_text(const struct search_error *error, const struct claim *cla
  * flaw of a Petri net. */
 bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
   if (outcome_is_unreachable(run))
-    return snprintf(text, size, "'%s' holds in no state", goal_of(run)) > 0;
+    return snprintf(text, size, "'%s' %s", goal_of(run), nowhere(run)) > 0;
   if (run->result == NULL || run->result->error.kind == SEARCH_NO_ERROR)
     return false;
   const struct search_error *error = &run->result->error;
@@ -360,7 +375,7 @@ static void print_failed_migration(const struct search_result *r, FILE *out) {
 static void print_bounded(const struct outcome *run, FILE *out) {
   const struct ts_weak *weak = outcome_weak_memory(run);
   if (goal_of(run) != NULL)
-    fprintf(out, "'%s' holds in no state", goal_of(run));
+    fprintf(out, "'%s' %s", goal_of(run), nowhere(run));
   else
     fputs("no error", out);
   fprintf(out,
@@ -465,9 +480,11 @@ static void print_verified(const struct outcome *run, FILE *out) {
   const struct number n = outcome_states(f);
   const char *guarantee = search_guarantee_name(run->result->guarantee);
   if (run->abstracted != NULL && goal_of(run) != NULL)
-    fprintf(out, "'%s' holds in no state, proved", goal_of(run));
+    fprintf(out, "'%s' %s, proved", goal_of(run), nowhere(run));
   else if (run->abstracted != NULL)
     fputs("no error in any state, proved", out);
+  else if (goal_of(run) != NULL && run->shape->product_of->goal == NULL)
+    fprintf(out, "'%s' %s (%s)", goal_of(run), nowhere(run), guarantee);
   else if (goal_of(run) != NULL)
     fprintf(out, "'%s' holds in none of %s%s state%s (%s)", goal_of(run), about(f), n.at,
             number_plural(outcome_reached(f)), guarantee);

@@ -142,7 +142,8 @@ def check_the_most_useful_violation_leads(t):
 def check_an_unreachable_goal_comes_before_an_unfair_lasso(t):
     t.file("m.pml", LEADERS)
     words = ["m.pml", "-DSTOP=false", "-DLAST=skip", "-DBOUND=99", "--claim", "unfair", "--reachable", "n == 31"]
-    assert t.run("check", *words, status=1).stdout.startswith("violated: 'n == 31' holds in none")
+    assert t.run("check", *words, status=1).stdout.startswith("not reachable: 'n == 31' holds in none")
+    assert t.check(*words, status=1)["error"]["kind"] == "unreachable"
 
 
 def check_each_property_has_one_line(t):

@@ -64,13 +64,14 @@ def check_overflow_is_a_violation(t):
         t.file("m.pml", process(body, big + "\nproctype Q(byte n) { skip }"))
         for options in [*COMPILERS, ["--engine", "symbolic"]]:
             answer = t.check("m.pml", *FORBID, *options, "--trail", "t", "--force", status=1)
-            assert "overflow" in answer["error"]["message"] and said in answer["error"]["message"], (body, answer["error"])
+            assert "overflow" in answer["error"]["message"] and said in answer["error"]["message"], body
         assert said in t.run("trail", "m.pml", "t").stdout
-    assert "model errors, overflow" in t.run("check", t.file("m.pml", process("x = x * 2 / minus", big)), *FORBID).stdout
+    t.file("m.pml", process("x = x * 2 / minus", big))
+    assert "model errors, overflow" in t.run("check", "m.pml", *FORBID).stdout
     t.check(t.file("m.pml", process("x++", "byte x")), *FORBID, "--invariant", "x * 65536 * 65536 == 0", status=1)
     t.check(t.file("m.pml", process("x++", "byte x") + "ltl p { [] (x == 0) }"), *FORBID, status=1)
-    t.check(t.file("m.dve", "byte x;\nprocess P { state a; init a; trans a -> a { effect x = x + 3; }; }\nsystem async;\n"),
-            *FORBID, status=1)
+    t.file("m.dve", "byte x;\nprocess P { state a; init a; trans a -> a { effect x = x + 3; }; }\nsystem async;\n")
+    t.check("m.dve", *FORBID, status=1)
 
 
 def check_no_reduction_hides_an_overflow(t):
@@ -93,7 +94,8 @@ def check_a_claim_hides_no_overflow(t):
 
 
 def check_a_constant_that_overflows(t):
-    assert "3000000000 does not fit in int" in t.run("check", t.file("m.pml", process("skip", "int x = 3000000000"))).stderr
+    t.file("m.pml", process("skip", "int x = 3000000000"))
+    assert "3000000000 does not fit in int" in t.run("check", "m.pml").stderr
     assert t.run("check", t.file("m.pml", process("x++", "int x = -2147483648")), *FORBID).stderr == ""
     for declaration in ["int x = 2147483648", "byte x = 300", "int x = 65536 * 65536"]:
         assert "this constant overflows" in t.run("check", t.file("m.pml", process("x++", declaration)), *FORBID,
@@ -136,7 +138,8 @@ def generate(seed):
             asserting.append(f"atomic {{ {'nfull(c)' if text[1] == '!' else text if fits == 'true' else 'true'}; "
                              f"assert({fits}); {text} }}")
     head = ("unsigned g : 2 = 2, unread : 3 = 1; int wide = 2147483644; chan c = [1] of {byte};\n"
-            f"active [{r.randrange(1, 4)}] proctype P() {{ unsigned own : 2, n : 2 = {r.randrange(3)}; bit dead; byte got;\n")
+            f"active [{r.randrange(1, 4)}] proctype P() {{\n"
+            f"unsigned own : 2, n : 2 = {r.randrange(3)}; bit dead; byte got;\n")
     return [head + ";\n".join(body) + " }\n" for body in (plain, asserting)]
 
 

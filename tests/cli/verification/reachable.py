@@ -39,7 +39,7 @@ def check_a_witness_ends_where_the_expression_holds(t):
 
 def check_it_fails_if_no_state_satisfies_it(t):
     out = t.run("check", t.file("m.pml", GRID), "--reachable", "a == 16", "--junit", "r.xml", status=1).stdout
-    assert out.startswith("violated: 'a == 16' holds in none of ") and "ended at this error" not in out, out
+    assert out.startswith("not reachable: 'a == 16' holds in none of ") and "ended at this error" not in out, out
     assert t.files() == ["m.pml", "r.xml"] and 'failures="1"' in (t.folder / "r.xml").read_text()
 
 

@@ -96,7 +96,7 @@ struct promela_lower {
   struct ir_form *quantifier;       /* the one whose copies are being lowered, or NULL */
   uint32_t position;                /* for the receive being lowered; see ir_operation */
   bool has_failed;
-  bool lists_conditions;           /* see language_options */
+  bool lists_conditions;           /* LANGUAGE_CONDITIONS */
   bool has_claim;                  /* some search may run a claim */
   struct ir_variable *claim_count; /* see lower_claim_count(); NULL: not needed so far */
 };

@@ -147,6 +147,8 @@ void lower_scan(struct promela_lower *l, const struct language_options *options)
     scan_command_line(l, options->formula[i]);
   for (uint32_t i = 0; i < options->n_goals; i++)
     scan_command_line(l, options->goal[i]);
+  for (uint32_t i = 0; i < options->n_values && options->listing == LANGUAGE_VALUES; i++)
+    scan_command_line(l, options->value[i]);
   for (uint32_t i = 0; i < l->model->proctypes.n; i++) {
     const struct promela_proctype *p = l->model->proctypes.at[i];
     l->in_claim = l->frame[i].process == NULL;

@@ -1,0 +1,20 @@
+/* asked.h - the answers to --reachable and --values, with which a report opens. */
+#ifndef CAIRN_REPORT_RESULT_ASKED_H
+#define CAIRN_REPORT_RESULT_ASKED_H
+
+#include "report/format/json.h"
+#include "report/outcome.h"
+
+/* Prints the answers to --reachable, each line after `head`. Of more than `most`, which the
+ * table of properties has too, the positive ones are left out first. */
+void asked_print_goals(const struct outcome *, const char *head, uint32_t most, bool color,
+                       FILE *);
+void asked_print_values(const struct outcome *, const char *head, FILE *);
+/* Both, and then the verdict, unless that would repeat an answer. */
+void asked_print_with_verdict(const struct outcome *, uint32_t most, bool color, FILE *);
+
+/* The key "never_true" of a claim, and the key "values". */
+void asked_write_parts(const struct outcome_claim *, struct json *);
+void asked_write_values(const struct outcome *, struct json *);
+
+#endif
