@@ -79,12 +79,18 @@ def check_writers(machine, process, named, report):
             claim("initial value", not re.search(f" {label} was last", report), name)
             continue
         found = re.search(rf" {label} was last written in step (\d+)(?:, which committed the store of step (\d+))? by "
-                          rf"{PLACE}\n(?: +its value was sent in step (\d+)(?: by {PLACE})?\n)?", report)
+                          rf"{PLACE}\n(?: +before that.*\n)?(?: +its value was sent in step (\d+)(?: by {PLACE})?\n)?",
+                          report)
         assert found, f"no writer of {name}"
         claim("last written", (int(found[1]), found[3], int(found[4])) == write[:3], found[0])
         if found[2]:
             claim("committed store", any((s["step"], s["line"]) == (int(found[2]), write.line) for s in machine.stores),
                   found[0])
+        used = re.match(rf" +step {write.step} read a value that was sent in step (\d+) by {PLACE}",
+                        report[found.end():])
+        if used:
+            claim("sender", any(w and w.sent == (int(used[1]), used[2], int(used[3])) for w in write.read),
+                  used[0])
         if write.sent or found[5]:
             claim("sender", write.sent and found[5] and int(found[5]) == write.sent[0] and
                   (not found[6] or (found[6], int(found[7])) == write.sent[1:]), found[0])

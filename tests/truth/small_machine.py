@@ -6,7 +6,7 @@ import re
 from collections import namedtuple
 
 SHARED = ["x", "y", "z", "w"]
-Write = namedtuple("Write", "step process line sent")
+Write = namedtuple("Write", "step process line sent read")
 Message = namedtuple("Message", "fields sent")
 
 
@@ -153,19 +153,20 @@ class Machine:
     def value(self, process, text):
         return value_of(text, self.values(process), self.model.macros)
 
-    def write(self, process, line, variable, value, sent=None):
+    def write(self, process, line, variable, value, sent=None, read=()):
         name = self.name(process, variable)
         self.memory[name] = value
-        self.writes[name] = Write(self.step, process, line, sent)
+        self.writes[name] = Write(self.step, process, line, sent, read)
 
     def assign(self, process, line, target, text):
         source = self.writes.get(self.name(process, text))
+        read = [self.writes.get(self.name(process, n)) for n in re.findall(r"[a-z]\w*", text)]
         stale = set().union(*(self.stale.get(self.name(process, n), set()) for n in re.findall(r"[a-z]\w*", text)))
         if text in SHARED and not any(s["name"] == text for s in self.buffers[process]):
             self.loads.append((self.step, process, line, text))
             stale = {self.step}
         self.stale[self.name(process, target)] = stale
-        self.write(process, line, target, self.value(process, text), source.sent if source else None)
+        self.write(process, line, target, self.value(process, text), source.sent if source else None, read)
 
     def send(self, process, line, channel, fields, is_sorted):
         message = Message([self.value(process, f) for f in fields], (self.step, process, line))

@@ -55,6 +55,14 @@ static void note_transfer(void *context, uint32_t inner, const struct ts_transfe
   }
 }
 
+static struct origin_step latest_send(const struct tracer *t, const struct ts_reads *reads) {
+  struct origin_step latest = {0};
+  for (uint32_t i = 0; i < reads->n; i++)
+    if (t->of[reads->slot[i]].sent.step > latest.step)
+      latest = t->of[reads->slot[i]].sent;
+  return latest;
+}
+
 /* What weak memory has added only moves values between buffers and memory. */
 static void note_flow(void *context, uint32_t inner, const struct ts_flow *flow) {
   struct tracer *t = context;
@@ -64,8 +72,10 @@ static void note_flow(void *context, uint32_t inner, const struct ts_flow *flow)
   struct origin o = flow->source != TS_NONE ? t->of[flow->source] : (struct origin){0};
   if (flow->is_received)
     o.sent = t->message;
-  if (!flow->is_added)
+  if (!flow->is_added) {
     o.stored = step_of(t, inner);
+    o.used = latest_send(t, flow->reads);
+  }
   o.committed = flow->is_added ? t->step : 0;
   t->of[flow->target] = o;
 }

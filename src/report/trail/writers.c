@@ -217,11 +217,16 @@ static void print_write(const struct ts_shape *shape, const struct last_write *w
 /* Returns the step that it has named, whose statement the next call does not repeat. */
 static uint32_t print_sender(const struct last_write *w, uint32_t named,
                              const struct steps *steps) {
-  const struct origin_step *sent = &w->origin.sent;
-  if (sent->mover == NULL)
+  const bool is_copy = w->origin.sent.mover != NULL;
+  const struct origin_step *sent = is_copy ? &w->origin.sent : &w->origin.used;
+  if (sent->mover == NULL || (!is_copy && (w->only_changes || sent->step == named)))
     return named;
-  fprintf(steps->out, "%*sits value was sent in step %u", steps_note_indent(steps) + 2, "",
-          sent->step);
+  fprintf(steps->out, "%*s", steps_note_indent(steps) + 2, "");
+  if (is_copy)
+    fprintf(steps->out, "its value was sent in step %u", sent->step);
+  else
+    fprintf(steps->out, "step %u read a value that was sent in step %u", w->origin.stored.step,
+            sent->step);
   if (sent->step != named) {
     fputs(" by ", steps->out);
     origins_print_statement(steps->ts->shape, sent->mover, steps);
@@ -247,8 +252,8 @@ void writers_print(const struct writers *list, const struct steps *steps) {
     if (w->step == 0 || n_later >= WRITERS_LINES)
       continue;
     print_write(shape, w, steps);
-    sent = print_sender(w, sent, steps);
     named = print_earlier(w, named, steps);
+    sent = print_sender(w, sent, steps);
   }
   if (n_earlier > 0)
     fprintf(steps->out, "%*s… and %u more; --json lists them\n", indent, "", n_earlier);
