@@ -23,6 +23,7 @@ enum field { STEP, PROCESS, LINE, STATEMENT, FIELDS };
 struct row {
   char field[FIELDS][FIELD_BYTES];
   uint32_t first, last; /* steps */
+  uint32_t n_leading;   /* the bytes of the statements before the first that acts */
   bool has_cells;
 };
 
@@ -79,8 +80,7 @@ static bool acts(const struct details *d, uint32_t i) {
 }
 
 /* Describes the step that steps->details has read, by its failing statement if it has one. Else
- * the place is that of its first statement, and the text begins with the first that acts, since
- * guards would leave no room for it. */
+ * the place is that of its first statement. */
 static void describe(const struct steps *steps, const struct search_walk *walk,
                      struct row *row) {
   const struct ts_shape *shape = steps->ts->shape;
@@ -107,8 +107,10 @@ static void describe(const struct steps *steps, const struct search_walk *walk,
       const bool is_other =
           last != NULL && strcmp(steps_mover(shape, m), steps_mover(shape, last)) != 0;
       last = m;
-      if (i < begin)
-        continue;
+      if (i == begin && k == 0 && strlen(all) > FIELD_BYTES / 2)
+        strcpy(all, "…");
+      if (i == begin && k == 0)
+        row->n_leading = (uint32_t)strlen(all);
       snprintf(text, sizeof text, " | %s: ", steps_mover(shape, m));
       append(all, is_other ? text : *all != '\0' ? "; " : "");
       steps_mover_text(shape, m, details_statement(d, walk->edge, i, m), text, sizeof text);
@@ -305,13 +307,18 @@ static void end_line(struct printer *p) {
   p->blanks = 0;
 }
 
-/* Numbers are aligned to the right. */
+/* Numbers are aligned to the right. Leading guards give way to what the step does. */
 static void put_fields(struct printer *p, const struct row *row, const char *style) {
   for (enum field f = 0; f < FIELDS; f++) {
     const char *text = row->field[f];
     const int spare = f == STEP || f == LINE ? p->width[f] - utf8_width(text) : 0;
     if (p->width[f] == 0)
       continue;
+    char rest[FIELD_BYTES] = "…";
+    if (f == STATEMENT && row->n_leading > 0 && utf8_width(text) > p->width[f]) {
+      append(rest, text + row->n_leading);
+      text = rest;
+    }
     p->blanks += (f == STEP ? 0 : GAP) + spare;
     put(p, style, text, p->width[f] - spare);
   }
