@@ -174,8 +174,9 @@ static void finish_steps(struct follower *f, uint32_t end) {
 static void note_mark(void *context, const struct ts_mark *mark) {
   struct follower *f = context;
   finish_steps(f, mark->step);
-  if (run_of(f, mark->step).mover != NULL && mark->step <= f->details->failed)
-    note_stores(f, mark, run_of(f, mark->step));
+  const struct statement_run run = run_of(f, mark->step);
+  if (run.mover != NULL && mark->step <= f->details->failed)
+    note_stores(f, mark, run);
 }
 
 static bool is_shared(const struct follower *f, uint32_t slot) {
