@@ -148,6 +148,8 @@ static void check_plainly(const struct passes *p, struct driver *weak) {
   weak->plain_sentence = outcome_text(d->outcome, outcome_print_sentence);
   if (weak->plain_sentence != NULL)
     weak->outcome->plain = (struct outcome_plain){weak->plain_sentence, d->outcome->verdict};
+  if (d->outcome->verdict == OUTCOME_VIOLATED && !weak->why.reordering.is_direct)
+    weak->why.reordering.sentence = NULL; /* it may have no part in the error */
   driver_close(d);
 }
 

@@ -64,6 +64,16 @@ static const char *no_channel(struct replay *r, const struct ir_operation *o) {
   return why != NULL ? why : reason_no_channel(r->arena, &r->e, o->channel);
 }
 
+static bool blocks_d_step(const struct replay *r, const struct ir_move *move) {
+  const struct ir_edge *edge = move->edge;
+  struct evaluation e = r->e;
+  e.reads = NULL;
+  if (edge->guard == NULL || !(move->process->location[edge->from].flags & IR_IN_DSTEP))
+    return false;
+  const struct ir_value value = evaluate(&e, edge->guard);
+  return value.known && value.value == 0;
+}
+
 /* Explains why the conditions or the message of a statement fail, or returns NULL. */
 static const char *move_failure(struct replay *r, const struct ir_move *move) {
   const struct ir_edge *edge = move->edge;
@@ -71,6 +81,8 @@ static const char *move_failure(struct replay *r, const struct ir_move *move) {
   const char *why = failure(r, move->process->provided);
   if (why == NULL)
     why = failure(r, edge->guard);
+  if (why == NULL && blocks_d_step(r, move))
+    why = values_or_null(r, edge->guard);
   if (why == NULL && o != NULL)
     why = no_channel(r, o);
   for (uint32_t i = 0; o != NULL && i < o->n_values && why == NULL; i++)

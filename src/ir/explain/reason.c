@@ -62,7 +62,11 @@ struct value_list {
   const char *text;
   const char *separator; /* before the next entry, unless the text is empty; NULL: a comma */
   uint32_t n, n_forms;
-  bool has_more; /* a value was left out, so the text is complete */
+  const char *usual;             /* the value of most terms, if one is; by a majority vote */
+  uint32_t lead;                 /* its votes */
+  const char *omitted;           /* the terms with this value are left out; or NULL */
+  const struct ir_expr *too_low; /* a `count` that is below what it is compared with */
+  bool has_more;                 /* a value was left out, so the text is complete */
   const char *name[REASON_MAX];
 };
 
@@ -142,11 +146,15 @@ static const char *dated(const struct value_list *v, const char *name) {
 static void add_value(struct value_list *v, const struct ir_expr *x) {
   const struct ir_value value = evaluate(v->e, x);
   const bool is_resolved = v->verb != NULL;
-  if (!value.known || v->has_more || (is_resolved && v->is_in_index && x->kind == IR_SELF))
+  if (!value.known || (is_resolved && v->is_in_index && x->kind == IR_SELF))
     return;
   const char *name = (is_resolved ? reason_name : written_name)(v->arena, v->e, x);
   const char *shown = reason_value(v->arena, v->e, x, value.value);
   if (is_resolved && strcmp(name, shown) == 0)
+    return;
+  v->usual = v->lead == 0 ? shown : v->usual;
+  v->lead += strcmp(shown, v->usual) == 0 ? 1 : -1u;
+  if (v->omitted != NULL && strcmp(shown, v->omitted) == 0)
     return;
   name = dated(v, name);
   for (uint32_t i = 0; i < v->n; i++)
@@ -162,6 +170,21 @@ static void add_value(struct value_list *v, const struct ir_expr *x) {
   v->n++;
 }
 
+/* Adds the messages of a channel with a buffer. */
+static void add_contents(struct value_list *v, const struct ir_expr *number) {
+  const uint32_t i = evaluate_channel(v->e, number);
+  const struct ts_channel *c = i == TS_NONE ? NULL : &ts_notes(v->e->shape)->channel[i];
+  struct value contents;
+  if (c == NULL || c->capacity == 0 || v->verb == NULL ||
+      (v->e->is_unknown != NULL && v->e->is_unknown[c->count]) ||
+      !value_read(v->e->shape, c->first, v->e->state, &contents))
+    return;
+  const char *entry =
+      arena_printf(v->arena, "%s %s %s", c->name, v->verb, value_text(&contents).at);
+  if (strstr(v->text, entry) == NULL)
+    add_entry(v, entry);
+}
+
 static void add_values(struct value_list *, const struct ir_expr *);
 
 /* The inner nodes of a term such as full(c) have its text but other values. The only one that
@@ -175,6 +198,7 @@ static void add_operands(struct value_list *v, const struct ir_expr *x) {
     add_value(v, &length);
   }
   if (x->kind == IR_POLL) {
+    add_contents(v, x->operation->channel);
     add_values(v, x->operation->channel);
     for (uint32_t i = 0; i < x->operation->n_values; i++)
       if (x->operation->value[i]->kind == IR_MATCH)
@@ -255,6 +279,29 @@ static void add_parts(struct value_list *v, const struct ir_expr *x, bool result
   }
 }
 
+static bool is_count(const struct value_list *v, const struct ir_expr *x) {
+  const struct ir_form *form = x->is_form ? ir_form_of(&v->e->model->forms, x) : NULL;
+  while (form != NULL && form->kind == IR_LET)
+    form = form->inner;
+  return form != NULL && form->kind == IR_COUNT_OF;
+}
+
+/* The `count` that a comparison has as an operand, if only a higher one could change the
+ * result. Then the copies that it does not count are the cause. */
+static const struct ir_expr *too_low(const struct value_list *v, const struct ir_expr *x) {
+  if (!ir_is_comparison(x->kind) || is_count(v, x->a) == is_count(v, x->b))
+    return NULL;
+  const bool is_left = is_count(v, x->a);
+  const struct ir_value count = peek(v, is_left ? x->a : x->b),
+                        bound = peek(v, is_left ? x->b : x->a);
+  int32_t with_fewer = 0;
+  if (!count.known || !bound.known || count.value > bound.value)
+    return NULL;
+  ir_fold(x->kind, is_left ? count.value - 1 : bound.value,
+          is_left ? bound.value : count.value - 1, &with_fewer);
+  return with_fewer == peek(v, x).value ? (is_left ? x->a : x->b) : NULL;
+}
+
 /* Of what `unchanged` compares, only the values that differ are listed. */
 static void add_plain(struct value_list *v, const struct ir_expr *x) {
   const bool is_choice = x->kind == IR_COND && !x->is_load && x->term == IR_NO_TERM;
@@ -271,6 +318,8 @@ static void add_plain(struct value_list *v, const struct ir_expr *x) {
   } else if (test.known) {
     add_parts(v, x, test.value != 0);
   } else if (!x->is_unchanged || peek(v, x).value == 0) {
+    const struct ir_expr *count = too_low(v, x);
+    v->too_low = count != NULL ? count : v->too_low;
     add_operands(v, x);
     add_wrap(v, x);
   }
@@ -290,19 +339,23 @@ static void add_copy(struct value_list *v, const char *verb, const struct ir_for
 }
 
 /* Adds the copies that have made the result: the first that fails a `forall` or satisfies an
- * `exists`, or all that a `count` counts. False if there is none. */
+ * `exists`, or all that a `count` counts, or lacks. False if there is none. */
 static bool add_copies(struct value_list *v, const struct ir_form *form) {
   static const char *const verb[] = {[IR_FORALL] = "forall fails",
                                      [IR_EXISTS] = "exists holds",
                                      [IR_COUNT_OF] = "count holds"};
+  const bool lacks = form->kind == IR_COUNT_OF && v->too_low == form->value;
   bool is_found = false;
+  if (lacks && v->n_forms++ < REASON_FORMS)
+    add_entry(v,
+              arena_printf(v->arena, "the count is only %d", (int)peek(v, form->value).value));
   for (uint32_t i = 0; i < form->copies.n && (!is_found || form->kind == IR_COUNT_OF); i++) {
     const struct ir_form *copy = form->copies.at[i];
     const struct ir_value value = peek(v, copy->value);
-    if (!value.known || (value.value != 0) == (form->kind == IR_FORALL))
+    if (!value.known || (value.value != 0) == (form->kind == IR_FORALL || lacks))
       continue;
     is_found = true;
-    add_copy(v, verb[form->kind], copy);
+    add_copy(v, lacks ? "count fails" : verb[form->kind], copy);
   }
   return is_found;
 }
@@ -347,6 +400,8 @@ static void add_call(struct value_list *v, const struct ir_form *form) {
 static void add_form(struct value_list *v, const struct ir_form *form) {
   if (form->kind == IR_LET)
     add_call(v, form);
+  if (form->kind == IR_SUM && peek(v, form->value).known && v->n_forms++ < REASON_FORMS)
+    add_entry(v, arena_printf(v->arena, "the sum is %d", (int)peek(v, form->value).value));
   if ((form->kind <= IR_COUNT_OF && add_copies(v, form)) ||
       (form->kind == IR_EXISTS && add_concerned(v, form)))
     return;
@@ -366,11 +421,20 @@ static void add_values(struct value_list *v, const struct ir_expr *x) {
     add_plain(v, x);
 }
 
+/* A list that is too long leaves out the most frequent value, which is seldom the guilty one.
+ */
 const char *reason_values(struct arena *arena, const struct evaluation *e,
                           const struct ir_expr *x, const char *verb) {
   struct value_list v = {.arena = arena, .e = e, .verb = verb, .text = ""};
   add_values(&v, x);
-  return v.text;
+  if (!v.has_more)
+    return v.text;
+  struct value_list rare = {
+      .arena = arena, .e = e, .verb = verb, .text = "", .omitted = v.usual};
+  add_values(&rare, x);
+  if (rare.has_more || rare.n == 0)
+    return v.text;
+  return arena_printf(arena, "%s; the other values are %s", rare.text, rare.omitted);
 }
 
 /* ---- failures ---- */

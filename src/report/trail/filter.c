@@ -31,7 +31,7 @@ static bool matches(enum filter_kind kind, const char *name, const char *pattern
     return true;
   if (kind == FILTER_PROCESS)
     return strncmp(name, ":init:", 6) == 0 && strncmp(pattern, "init", 4) == 0 &&
-           (pattern[4] == '\0' || strcmp(name + 6, pattern + 4) == 0);
+           (strcmp(pattern, "init") == 0 || strcmp(name + 6, pattern + 4) == 0);
   for (const char *at = name; (at = strpbrk(at, ".:")) != NULL;)
     if (begins_with(++at, pattern))
       return true;

@@ -55,12 +55,16 @@ static void note_transfer(void *context, uint32_t inner, const struct ts_transfe
   }
 }
 
-static struct origin_step latest_send(const struct tracer *t, const struct ts_reads *reads) {
-  struct origin_step latest = {0};
-  for (uint32_t i = 0; i < reads->n; i++)
-    if (t->of[reads->slot[i]].sent.step > latest.step)
-      latest = t->of[reads->slot[i]].sent;
-  return latest;
+static struct origin_step only_send(const struct tracer *t, const struct ts_reads *reads) {
+  struct origin_step only = {0};
+  for (uint32_t i = 0; i < reads->n; i++) {
+    const struct origin_step sent = t->of[reads->slot[i]].sent;
+    if (only.mover != NULL && sent.mover != NULL &&
+        (sent.step != only.step || sent.mover != only.mover))
+      return (struct origin_step){0};
+    only = sent.mover != NULL ? sent : only;
+  }
+  return only;
 }
 
 /* What weak memory has added only moves values between buffers and memory. */
@@ -74,7 +78,7 @@ static void note_flow(void *context, uint32_t inner, const struct ts_flow *flow)
     o.sent = t->message;
   if (!flow->is_added) {
     o.stored = step_of(t, inner);
-    o.used = latest_send(t, flow->reads);
+    o.used = only_send(t, flow->reads);
   }
   o.committed = flow->is_added ? t->step : 0;
   t->of[flow->target] = o;

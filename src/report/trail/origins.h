@@ -15,7 +15,7 @@ struct origin_step {
 struct origin {
   struct origin_step sent;   /* the send of the message in which the value came last */
   struct origin_step stored; /* the statement that wrote it */
-  struct origin_step used;   /* the latest send of a value that this statement read */
+  struct origin_step used;   /* the send of values that it read, if there is only one */
   uint32_t committed;        /* the step that took it from a store buffer, or 0 */
 };
 

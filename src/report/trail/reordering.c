@@ -108,6 +108,8 @@ static void note_stores(struct follower *f, const struct ts_mark *mark,
       newest = s;
     }
   }
+  if (mark->kind == TS_MARK_DELAY)
+    stale_loads_delay(&f->loads, mark->slot);
   if (mark->kind == TS_MARK_OLD_VALUE)
     f->miss[stale_loads_add(&f->loads, mark->slot)] =
         (struct miss){run, newest == NULL ? TS_NONE : (uint32_t)(newest - f->stores.at)};
@@ -280,7 +282,7 @@ static const char *head(const struct follower *f, const struct delayed_store *s)
 }
 
 /* A store that is missed before it is overtaken could as well have run after the load. */
-static const char *describe_miss(const struct follower *f) {
+static const char *describe_miss(const struct follower *f, bool *is_direct) {
   const struct miss *best = NULL;
   uint32_t best_rank = 0;
   for (uint32_t i = 0; i < MIN_OF(f->loads.n, STALE_LOADS); i++) {
@@ -299,6 +301,7 @@ static const char *describe_miss(const struct follower *f) {
   }
   if (best == NULL)
     return NULL;
+  *is_direct = best_rank == 1 + STALE_FAILED;
   const struct delayed_store *s = &f->stores.at[best->store];
   return arena_printf(f->arena, "%s when %s loaded %s (%s)", head(f, s), best->at.mover->name,
                       details_cell_name(f->ts->shape, s->slot).at, where(f, best->at));
@@ -324,12 +327,14 @@ static bool is_missed_by_property(const struct follower *f, const struct delayed
 
 /* A delay is named only if something has seen it: a load whose value is used, the property, or
  * a store of another process that it has outlasted. Under release/acquire, only loads can. */
-static const char *describe(const struct follower *f) {
-  const char *text = f->is_cut ? NULL : describe_miss(f);
+static const char *describe(const struct follower *f, bool *is_direct) {
+  const char *text = f->is_cut ? NULL : describe_miss(f, is_direct);
   const uint32_t n = f->is_cut || f->weak->model == TS_RA ? 0 : f->stores.n;
   for (uint32_t i = 0; i < n && text == NULL; i++)
-    if (is_missed_by_property(f, &f->stores.at[i]))
+    if (is_missed_by_property(f, &f->stores.at[i])) {
       text = describe_store(f, &f->stores.at[i]);
+      *is_direct = true;
+    }
   for (uint32_t i = 0; i < n && text == NULL; i++) {
     const struct delayed_store *s = &f->stores.at[i];
     if (s->overtaker.mover != NULL && s->overwritten >= s->overtaker.time)
@@ -478,7 +483,9 @@ struct reordering reordering_find(const struct ts *ts, const struct search_error
   close_follower(f);
   if (!is_whole)
     return (struct reordering){0};
-  return (struct reordering){describe(f), rate_places(f),
-                             f->weak->reading == TS_READ_WEAK ? blame_variable(f)
-                                                              : blame_step(f)};
+  struct reordering found = {.rating = rate_places(f),
+                             .guess = f->weak->reading == TS_READ_WEAK ? blame_variable(f)
+                                                                       : blame_step(f)};
+  found.sentence = describe(f, &found.is_direct);
+  return found;
 }

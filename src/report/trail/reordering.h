@@ -21,6 +21,7 @@ enum reordering_rating {
 struct reordering {
   /* Names the store that had not arrived, and the step that came too early; or NULL. */
   const char *sentence;
+  bool is_direct;        /* the failed condition reads what that has affected */
   const uint8_t *rating; /* enum reordering_rating, by place of a fence; or NULL */
   /* Of the guesses that this reading is the first to doubt, the likeliest cause; or NULL. */
   const struct ts_guess *guess;

@@ -147,10 +147,9 @@ static void end_fold(struct builder *b) {
   b->fold.last = 0;
 }
 
-static bool differs(const struct run_table *t, const struct search_walk *walk) {
+static bool differs(const struct run_table *t, const uint8_t *state, uint32_t length) {
   for (uint32_t i = 0; i < t->n_columns; i++)
-    if (strcmp(t->cell(t->context, i, walk->state, walk->length, t->is_brief),
-               t->column[i].text) != 0)
+    if (strcmp(t->cell(t->context, i, state, length, t->is_brief), t->column[i].text) != 0)
       return true;
   return false;
 }
@@ -166,6 +165,17 @@ static void read_cells(struct run_table *t, const uint8_t *state, uint32_t lengt
       c->text = arena_alloc(t->arena, c->capacity = 2 * size);
     memcpy(c->text, text, size);
   }
+}
+
+/* Columns show the memory, so a note tells of their delayed stores and old values. */
+static bool is_delay_in_column(const struct run_table *t, const struct details *d,
+                               const struct ts_mark *mark) {
+  struct value_name name = details_cell_name(d->ts->shape, mark->slot);
+  name.at[strcspn(name.at, "[.")] = '\0';
+  for (uint32_t i = 0; mark->kind != TS_MARK_COMMIT && i < t->n_columns; i++)
+    if (strstr(t->column[i].heading, name.at) != NULL)
+      return true;
+  return false;
 }
 
 /* Returns how many notes the step has, and passes them on if `is_shown`. */
@@ -184,6 +194,14 @@ static uint32_t add_notes(struct builder *b, const struct search_walk *walk, boo
     if (is_shown)
       b->note(b, STYLE_DIM, text);
   }
+  for (const struct ts_mark *mark = d->mark; mark < d->mark + d->n_marks; mark++) {
+    if (!is_delay_in_column(b->table, d, mark))
+      continue;
+    n++;
+    details_mark_text(d, mark, text);
+    if (is_shown)
+      b->note(b, STYLE_DIM, text);
+  }
   for (uint32_t i = 0; is_shown && i < d->n_wraps; i++) {
     details_wrap_text(&d->wrap[i], text);
     b->note(b, STYLE_WARN, text);
@@ -196,23 +214,43 @@ static uint32_t add_notes(struct builder *b, const struct search_walk *walk, boo
   return n;
 }
 
+/* The state whose values the row shows, or NULL. In a sequence that fails, it is the state at
+ * the failing statement. */
+static const uint8_t *state_of(const struct builder *b, const struct search_walk *walk,
+                               uint32_t *length) {
+  const struct details *d = b->steps->details;
+  const struct ts_edge *edge = walk->edge;
+  const bool is_error = edge != NULL && edge->kind == TS_MODEL_ERROR;
+  *length = walk->length;
+  if (edge == NULL || edge->kind == TS_FINE || b->steps->inside == NULL || d->is_obscure ||
+      (d->failed == TS_NONE && !is_error) || details_blames_claim(d->ts->shape, edge->fault))
+    return is_error ? NULL : walk->state;
+  if (b->table->failing == NULL)
+    b->table->failing = arena_alloc(b->table->arena, ts_stride(d->ts->shape) + 8u);
+  *length = is_error ? walk->before_length : walk->length;
+  return details_failing_state(d, b->table->failing) ? b->table->failing : NULL;
+}
+
 static void add_step(struct builder *b, const struct search_walk *walk) {
   struct run_table *t = b->table;
   struct details *d = b->steps->details;
   const struct ts_edge *edge = walk->edge;
-  const bool has_state = edge == NULL || edge->kind != TS_MODEL_ERROR;
+  uint32_t length;
   if (edge == NULL)
     details_read_initial(d, walk->state);
   else
     details_read(d, b->steps->inside, walk->before, walk->before_length, edge->event);
-  const bool changes = has_state && (edge == NULL || differs(t, walk));
+  const uint8_t *state = state_of(b, walk, &length);
+  const bool only_counts = edge != NULL && b->trail != NULL && details_folds(d, walk);
+  const bool changes =
+      state != NULL && (edge == NULL || (!only_counts && differs(t, state, length)));
   const bool is_shown = edge == NULL || b->trail == NULL || walk->n == b->trail->n_events ||
                         walk->n == t->error_step || add_notes(b, walk, false) > 0 ||
                         (changes && filter_passes(t->filter, d, edge, walk->state));
   if (is_shown)
     end_fold(b);
   if (changes)
-    read_cells(t, walk->state, walk->length, edge == NULL);
+    read_cells(t, state, length, edge == NULL);
   if (b->fold.last == 0)
     begin_row(b, walk, &b->fold);
   b->fold.last = walk->n;

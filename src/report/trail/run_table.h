@@ -36,6 +36,7 @@ struct run_table {
   uint32_t n_columns;
   run_table_cell *cell;
   void *context;
+  uint8_t *failing; /* room for the state at a failure, or NULL */
   bool is_brief;
 };
 

@@ -29,6 +29,10 @@ void stale_loads_flow(struct stale_loads *s, const struct ts_flow *flow) {
     s->latest = loads;
 }
 
+void stale_loads_delay(struct stale_loads *s, uint32_t slot) {
+  s->of[slot] |= s->latest;
+}
+
 /* The statement that fails has the latest flow, or none if it ends early. */
 enum stale_use stale_loads_use(const struct stale_loads *s, uint32_t position,
                                const struct ts_reads *failing) {

@@ -28,6 +28,8 @@ struct stale_loads stale_loads_open(struct arena *, uint32_t n_slots);
 /* Notes a load, whose value the next flow uses. Returns its bit's position. */
 uint32_t stale_loads_add(struct stale_loads *, uint32_t slot);
 void stale_loads_flow(struct stale_loads *, const struct ts_flow *);
+/* The latest flow was a store to this slot, which waits in a buffer. */
+void stale_loads_delay(struct stale_loads *, uint32_t slot);
 
 /* At the end of the run. `failing` has what the failed condition reads, or is NULL. */
 enum stale_use stale_loads_use(const struct stale_loads *, uint32_t position,

@@ -26,6 +26,9 @@ static void set_writer(const struct finder *f, struct last_write *w, uint32_t in
   if (w->step < f->step) { /* this step writes the value again, or is the one that fails */
     w->earlier_step = w->is_new ? 0 : w->step;
     w->earlier_process = w->process;
+  } else if (w->mover != NULL && action->n_movers > 0 &&
+             w->mover->owner != action->mover->owner) {
+    w->earlier_step = 0; /* its partner in this rendezvous has written it too */
   }
   w->step = f->step;
   w->mover = action->n_movers == 1 ? action->mover : NULL;

@@ -252,7 +252,12 @@ def check_the_false_part_is_named(t):
             ("assert(x < 1 && forall (i : 0 .. 3) { ok(i) })", [],
              "forall (i : 0 .. 3) { ok(i) } is false: forall fails for i = 1: ok(1) is false; b[1] < 1 is false: b[1] = 1"),
             ("assert(a[0] + a[1] + a[2] + a[3] + b[0] + b[1] + b[2] + b[3] + x == 0)", [],
-             "a[0] = 1, a[1] = 0, a[2] = 2, a[3] = 0, b[0] = 0, b[1] = 1, b[2] = 0, b[3] = 0, …"),
+             "a[0] = 1, a[2] = 2, b[1] = 1; the other values are 0"),
+            ("assert(sum (i : 0 .. 1) { a[i] } == 0)", [], "the sum is 1, a[0] = 1, a[1] = 0"),
+            ("assert(x + 3 <= count (i : 0 .. 2) { a[i] > 0 })", [],
+             "x = 0, the count is only 2; count fails for i = 1: a[1] = 0"),
+            ("assert(c?[req, 3])", [], "c?[req, 3] = 0, c = [<ack, 3>]"),
+            ("d_step { x = 1; go && x == 2 }", [], "x == 2 is false: x = 1"),
             ("skip", ["--invariant", "go -> x == 0 && a[2] < 2"], "go = 1; a[2] < 2 is false: a[2] = 2"),
             ("skip", ["--invariant", "(go -> x : a[2]) < 2"], "go = 0, a[2] = 2"),
             ("skip", ["--ltl", "[] (x < 1) && [] (b[1] == 0)"], "b[1] == 0 is false: b[1] = 1"),
@@ -268,6 +273,26 @@ def check_a_long_assertion_keeps_its_macros(t):
     assert answer["error"]["message"] == "assertion: Inv (m.pml:8)"
     sent = {w["name"]: w["sent"]["statement"] for w in answer["writers"] if "sent" in w}
     assert sent == {"a[2]": "c!req, 2"}
+
+
+def check_what_is_unsure_is_left_out(t):
+    t.file("m.pml", "chan c = [2] of { byte }; byte p, q, s;\ninit { c!9; c!1; c?p; c?q; s = p + q; assert(s < 5) }")
+    assert "sent in" not in t.run("check", "m.pml", status=1).stdout
+    t.file("m.pml", "chan c = [2] of { byte }; byte p, s;\ninit { c!9; c?p; s = p + 1; assert(s < 5) }")
+    assert "step 3 read a value that was sent in step 1 by" in t.run("check", "m.pml", status=1).stdout
+    t.file("m.pml", "byte x; chan c = [0] of { byte }; active proctype D() { x = 7 }\n"
+                    "active proctype A() { atomic { x == 7; x = 1; c!5 } }\n"
+                    "active proctype B() { atomic { c?_; x++ }; assert(x == 8) }\n")
+    assert "before that" not in t.run("check", "m.pml", status=1).stdout
+
+
+def check_a_reordering_is_named_if_it_matters(t):
+    t.file("m.pml", "byte x, y; bool d; active proctype A() { x = 1; x = 2; if :: y == 0 -> d = 1 :: else fi }\n"
+                    "active proctype B() { y = 1; x == 1 }\n")
+    assert t.check("m.pml", "--memory-model", "ra", status=1)["memory_model"]["reordering"] is None
+    t.file("m.pml", "byte x, y, u, v, done; active proctype A() { x = 1; u = y; done++ }\n"
+                    "active proctype B() { y = 1; v = x; done++ } active proctype C() { done == 2; assert(u || v) }\n")
+    assert " loaded " in t.check("m.pml", "--memory-model", "pso", status=1)["memory_model"]["reordering"]
 
 
 def check_a_shown_value_is_that_of_its_text(t):

@@ -91,6 +91,19 @@ def check_model_error_and_wrap(t):
     assert re.search(r"y\+\+ +0\n +y wraps around.*\n.*\n.*x = 1 / y +0\n\nviolated: .*division", said), said
 
 
+def check_rows_show_what_the_statement_saw(t):
+    def table(text, columns, *options):
+        t.run("check", t.file("m.pml", text), "--trail", "m.trail", "--force", *options, status=1)
+        return t.run("trail", "m.pml", "m.trail", "--table", columns).stdout
+
+    assert re.search(r"assert\(x == 0\) +\*2\n", table("byte x; init { atomic { x = 2; assert(x == 0); x = 0 } }", "x"))
+    assert re.search(r"a\[x\] = 1 +\*2\n", table("byte x, a[2]; init { x = 1; d_step { x = 2; a[x] = 1 } }", "x"))
+    assert "x == 0; x = 1" in table("byte x; init { atomic { x == 0 -> x = 1 }; assert(!x) }", "x")
+    assert "not yet" not in table("active proctype P() { byte i; select (i : 1 .. 40); assert(i < 40) }", "P:i")
+    assert "delayed: y = 3 waits" in table("byte y; active [2] proctype P() { y = 3; assert(y == 7) }", "y",
+                                           "--memory-model", "tso")
+
+
 def check_other_languages(t):
     for model, columns, first in [("peterson.dve", "P,flag,flag[turn] + 1,P.waits", ["idle", "[0,0]", "1", "false"]),
                                   ("philosophers.pnml", "think<1>,fork<1> + fork<5>", ["1", "2"]),
