@@ -138,6 +138,7 @@ void driver_judge(struct driver *d) {
     d->outcome->budget = d->loaded.budget;
   }
   value_sets_search(&d->values, &d->sets, false);
+  hidden_cuts_search(&d->sets);
   const struct outcome_parts *parts = conjuncts_examine(&d->sets);
   progress_end(&d->job.reporter.line);
   record_costs(d);

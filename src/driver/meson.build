@@ -22,4 +22,5 @@ driver_lib = static_library('driver', files(
   'schedule/schedule.c', 'schedule/symbolic.c', 'schedule/turns.c', 'schedule/waiting.c',
   'symbolic/finding.c', 'symbolic/net_results.c', 'symbolic/results.c', 'symbolic/session.c',
   'vacuity/conditions.c', 'vacuity/conjuncts.c', 'vacuity/vacuity.c', 'vacuity/value_sets.c',
+  'vacuity/hidden_cuts.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)

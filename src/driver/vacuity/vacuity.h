@@ -13,6 +13,10 @@ void vacuity_test(const struct job_sets *, uint64_t cost, struct outcome_vacuity
 /* conjuncts.c. By claim: why its goal is not reachable. NULL if nothing is known. */
 const struct outcome_parts *conjuncts_examine(const struct job_sets *);
 
+/* hidden_cuts.c. After a proof of the automatic plan that may have missed cuts, adds those that
+ * a short plain search meets to the tasks' list. */
+void hidden_cuts_search(const struct job_sets *);
+
 /* value_sets.c */
 
 struct value_sets {
@@ -47,7 +51,7 @@ struct conditions_client {
   void (*report)(void *context, const struct claim *);
   /* Receives that of each which a state is sure to satisfy, or which is not wanted. */
   void (*meet)(void *context, const struct claim *);
-  /* The rest is for LANGUAGE_VALUES, whose searches have no limit of their own. */
+  /* The rest is for LANGUAGE_VALUES, whose searches have only the user's limits. */
   bool is_brief; /* except that only the first, short ones are made */
   /* Replaces the evaluation of each condition. True if it has marked a new one. */
   bool (*mark)(void *context, const struct ts *, struct conditions_visit);

@@ -259,6 +259,8 @@ static void assignment(struct ir_faults *f, const struct ir_effect *e) {
   struct ts_cut cut = cut_of(TS_CUT_RESULT, x->variable);
   cut.position = ir_position(e->span);
   cut.is_quiet |= !x->variable->type->is_signed;
+  if (ir_wraps(e->value->a) || ir_wraps(e->value->b)) /* two wraps may cancel */
+    cut.name = arena_printf(f->model->arena, "an operation for %s", cut.name);
   add_cut(f, e->value, cut);
 }
 

@@ -30,6 +30,7 @@ def check_a_proof_mentions_a_wrap(t):
     for text, said in [
             (process("x++", "int x = 2147483647"), ["x wraps around to -2147483648"]),
             (process("x = x * x", "int x = 65536"), ["x wraps around to 0"]),
+            (process("x = x + x - x", "int x = 2000000000"), ["an operation for x wraps around to 2000000000"]),
             (process("c!x", "int x = 300; chan c = [1] of {byte}"), ["field 1 of c wraps around: 300 does not fit"]),
             (process("byte y = x", "int x = 300"), ["y wraps around: 300 becomes 44"]),
             (process("d_step { do :: i < 300 -> i++; x++ :: else -> break od; skip }", "short i; byte x"),
@@ -38,6 +39,13 @@ def check_a_proof_mentions_a_wrap(t):
             (process("end: c!x", "int x = 300; chan c = [0] of {byte}"), [])]:
         for compiler in COMPILERS:
             assert notes(t.check(t.file("m.pml", text), *compiler)) == said, text
+
+
+def check_a_reduced_proof_mentions_a_late_wrap(t):
+    t.file("m.pml", "byte done, credit;\nactive proctype M() { done == 4 -> credit-- }\n"
+           "active [4] proctype W() { byte i; do :: i < 9 -> i++ :: else -> break od; done++ }")
+    answer = t.run("check", "m.pml", "--plan-after", "500").stdout
+    assert "slice" in answer and "note: credit wraps around: -1 becomes 255 (m.pml:2)" in answer, answer
 
 
 def check_a_proof_mentions_an_option_of_a_d_step(t):
@@ -60,7 +68,8 @@ def check_overflow_is_a_violation(t):
     for body, said in [("assert(x * x != 1)", "'x * x'"), ("x = -least", "'-least'"), ("x << 16 -> skip", "'x << 16'"),
                        ("x = least / minus", "'least / minus'"), ("x = least - 1", "'least - 1'"),
                        ("printf(\"%d\", least + minus)", "'least + minus'"), ("c!x", "field 1 of c"),
-                       ("byte y; d!x; d?y", "'y' leaves"), ("run Q(x)", "'n' leaves"), ("short y = x", "'y' leaves")]:
+                       ("byte y; d!x; d?y", "'y' leaves"), ("run Q(x)", "'n' leaves"), ("short y = x", "'y' leaves"),
+                       ("_ = least - 1", "'least - 1'")]:
         t.file("m.pml", process(body, big + "\nproctype Q(byte n) { skip }"))
         for options in [*COMPILERS, ["--engine", "symbolic"]]:
             answer = t.check("m.pml", *FORBID, *options, "--trail", "t", "--force", status=1)

@@ -224,6 +224,7 @@ struct ir_model *lower_model(struct diag *diag, struct promela_model *model,
   l->ir.legacy.keeps_formula_numbers = options->legacy.keeps_formula_numbers;
   l->is_as_spin = options->as_spin;
   l->ignores_assertions = options->ignores_assertions;
+  l->ir.forbids_overflow = options->forbids_overflow;
   l->lists_conditions = options->listing == LANGUAGE_CONDITIONS;
   l->has_claim = has_claim(model, options);
   init_model(l, options);

@@ -81,13 +81,13 @@ static void assign_struct(struct promela_lower *l, struct lower_effects *list,
     assign(l, list, stmt->span, to.at[i], from.at[i]);
 }
 
-/* `_ = value` has no effect, unless evaluating the value is a model error. A print without a
- * format forces the evaluation. */
+/* `_ = value` has no effect, unless evaluating the value may be a model error. A print without
+ * a format forces the evaluation. */
 static void discard(struct promela_lower *l, struct lower_effects *list,
                     const struct promela_stmt *stmt) {
   struct lower_exprs value = {NULL, 0, 0};
   *ARENA_PUSH(l->arena, &value) = lower_expr(l, stmt->a);
-  if (!ir_may_fail(value.at[0]))
+  if (!ir_may_fail(value.at[0]) && !l->ir.forbids_overflow)
     return;
   struct ir_effect *e = new_effect(l, list, IR_PRINT, stmt->span);
   e->argument = value.at;
