@@ -264,6 +264,11 @@ static void add_fair_runs(struct arena *arena, const struct claim *of, uint32_t 
 
 /* ---- expressions ---- */
 
+struct ir_expr *conditions_read(const struct language *language, struct ir_model *m,
+                                struct diag *diag, const struct source *text) {
+  return (language->read_atom != NULL ? language->read_atom : language->read)(m, diag, text);
+}
+
 /* Appends the claim that is violated where an atom holds. */
 static void add_atom(struct ir_model *m, uint32_t atom, struct claim of,
                      struct claim_condition own, struct language_claims *out) {
@@ -293,13 +298,44 @@ static struct ir_expr *constant(struct ir_model *m, int32_t value) {
   return e;
 }
 
+static struct ir_expr *binary(struct ir_model *m, enum ir_expr_kind kind, struct ir_expr *a,
+                              struct ir_expr *b) {
+  struct ir_expr *e = ARENA_NEW(m->arena, struct ir_expr);
+  *e = (struct ir_expr){.kind = kind, .span = a->span, .a = a, .b = b};
+  return e;
+}
+
+/* Reads each conjunct by itself, so that a constant one does not absorb the others. NULL if one
+ * is no expression. */
+static struct ir_expr *read_unfolded(const struct language *language, struct ir_model *m,
+                                     const struct ltl_node *f) {
+  if (f->op != LTL_AND) {
+    const char *text = source_squeeze(m->arena, f->span, UINT32_MAX);
+    return conditions_read(language, m, diag_open(m->arena),
+                           source_make(m->arena, "--reachable", text, (uint32_t)strlen(text)));
+  }
+  struct ir_expr *a = read_unfolded(language, m, f->a), *b = read_unfolded(language, m, f->b);
+  return a == NULL || b == NULL ? NULL : binary(m, IR_AND, a, b);
+}
+
+static struct ir_expr *unfold(const struct language *language, struct ir_model *m,
+                              const struct ir_property *atom) {
+  if (atom->condition->kind != IR_CONST)
+    return atom->condition;
+  const struct ltl_formula *f =
+      ltl_parse(m->arena, diag_open(m->arena), atom->span.source, NULL);
+  struct ir_expr *e = f == NULL ? NULL : read_unfolded(language, m, f->root);
+  return e != NULL ? e : atom->condition;
+}
+
 /* The goal's own atom is emptied, since passes change expressions in place. */
-void conditions_add_parts(struct ir_model *m, struct language_claims *out) {
+void conditions_add_parts(const struct language *language, struct ir_model *m,
+                          struct language_claims *out) {
   for (uint32_t i = 0; i < m->claims.n; i++) {
     if (m->claims.at[i].goal == NULL)
       continue;
     struct ir_property *atom = &m->atoms.at[m->claims.at[i].first_atom];
-    struct ir_expr *whole = atom->condition;
+    struct ir_expr *whole = unfold(language, m, atom);
     atom->condition = constant(m, 0);
     add_conjuncts(m, whole, i, out);
   }
@@ -313,33 +349,26 @@ struct conditions_window conditions_window(const struct ir_expr *e) {
   return (struct conditions_window){MIN_OF(low, r.high - (WINDOW - 1)), WINDOW, true};
 }
 
-static struct ir_expr *binary(struct ir_model *m, enum ir_expr_kind kind, struct ir_expr *a,
-                              struct ir_expr *b) {
-  struct ir_expr *e = ARENA_NEW(m->arena, struct ir_expr);
-  *e = (struct ir_expr){.kind = kind, .span = a->span, .a = a, .b = b};
-  return e;
-}
-
 /* The text is read anew for each use, since passes change expressions in place. */
 bool conditions_add_values(const struct language *language, struct ir_model *m,
                            struct diag *diag, const char *text, uint32_t subject,
                            struct language_claims *out) {
   const struct source *source = source_make(m->arena, "--values", text, (uint32_t)strlen(text));
-  struct ir_expr *value = language->read(m, diag, source);
+  struct ir_expr *value = conditions_read(language, m, diag, source);
   if (value == NULL)
     return false;
   ir_add_measure(m, source, value);
   const struct conditions_window w = conditions_window(value);
   for (uint32_t k = 0; k < w.n + (w.has_outside ? 2 : 0); k++) {
-    struct ir_expr *e = language->read(m, diag, source);
+    struct ir_expr *e = conditions_read(language, m, diag, source);
     if (k < w.n)
       e = binary(m, IR_EQ, e, constant(m, w.low + (int32_t)k));
     else if (k == w.n)
-      e = binary(
-          m, IR_OR, binary(m, IR_LT, e, constant(m, w.low)),
-          binary(m, IR_GT, language->read(m, diag, source), constant(m, w.low + (WINDOW - 1))));
+      e = binary(m, IR_OR, binary(m, IR_LT, e, constant(m, w.low)),
+                 binary(m, IR_GT, conditions_read(language, m, diag, source),
+                        constant(m, w.low + (WINDOW - 1))));
     else
-      e = binary(m, IR_NE, e, language->read(m, diag, source));
+      e = binary(m, IR_NE, e, conditions_read(language, m, diag, source));
     add_atom(m, ir_add_atom(m, text, (struct span){source, 0, source->length}, e),
              (struct claim){0}, (struct claim_condition){text, subject, k}, out);
   }

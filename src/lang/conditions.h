@@ -21,7 +21,13 @@ void conditions_add(struct arena *, const struct claim *claim, uint32_t subject,
 void conditions_add_assertions(struct ir_model *, struct language_claims *out);
 
 /* Likewise for each conjunct of each goal. The finding is its text. */
-void conditions_add_parts(struct ir_model *, struct language_claims *out);
+void conditions_add_parts(const struct language *, struct ir_model *,
+                          struct language_claims *out);
+
+/* Reads an expression by the rules for claims, which may differ from those for invariants. NULL
+ * after errors. */
+struct ir_expr *conditions_read(const struct language *, struct ir_model *, struct diag *,
+                                const struct source *);
 
 /* The values of an expression that get a condition each. */
 struct conditions_window {

@@ -22,6 +22,9 @@
 /* Limits on an automaton read from a file. */
 enum { MAX_STATES = 4096, MAX_EDGES = 65536 };
 
+/* What a source holds. The claim of a GOAL accepts the runs that satisfy its formula. */
+enum content { AUTOMATA, FORMULA, GOAL };
+
 struct atom_reader {
   struct arena *arena;
   const struct language_atoms *atoms;
@@ -47,11 +50,15 @@ struct expansion {
   bool is_needed;
 };
 
+static bool is_temporal(struct ltl_token t) {
+  return t.kind == LTL_T_UNARY || (t.kind == LTL_T_BINARY && t.op >= LTL_UNTIL);
+}
+
 static uint32_t count_temporal(const struct source *source) {
   uint32_t n = 0;
   for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
        t = ltl_token_at(source, t.end))
-    n += t.kind == LTL_T_UNARY || (t.kind == LTL_T_BINARY && t.op >= LTL_UNTIL) ? 1 : 0;
+    n += is_temporal(t) ? 1 : 0;
   return n;
 }
 
@@ -143,10 +150,11 @@ static void push(struct arena *arena, struct language_claims *claims, struct cla
   *ARENA_PUSH(arena, claims) = *claim;
 }
 
-/* Parses a formula and adds the claim that accepts the runs that violate it. `is_requested`
- * says that it comes from the user, not from the model. */
+/* Parses a formula and adds the claim that accepts the runs that violate it, or its negation.
+ */
 static bool add_formula(struct arena *arena, struct diag *diag, const struct source *source,
-                        const struct language_atoms *atoms, struct language_claims *claims) {
+                        const struct language_atoms *atoms, struct language_claims *claims,
+                        bool negates) {
   struct atom_reader reading = {.arena = arena, .atoms = atoms};
   const struct ltl_reader reader = {.atom = read_atom,
                                     .context = &reading,
@@ -162,13 +170,15 @@ static bool add_formula(struct arena *arena, struct diag *diag, const struct sou
     return false;
   const char *text =
       source_squeeze(arena, (struct span){source, 0, source->length}, FORMULA_WIDTH);
-  struct claim claim = {.name = text,
-                        .description = arena_printf(arena, "ltl %s", text),
-                        .is_requested = true,
-                        .first_atom = claims->n_atoms,
-                        .n_atoms = reading.n,
-                        .formula = f->root};
-  if (premises_make_claim(arena, f->root, atoms->premises, &claim, &copies, &why))
+  struct claim claim = {
+      .name = text,
+      .description = arena_printf(arena, "ltl %s", text),
+      .is_requested = true,
+      .first_atom = claims->n_atoms,
+      .n_atoms = reading.n,
+      .formula =
+          negates ? ltl_node_make(arena, LTL_NOT, f->root, NULL, f->root->span) : f->root};
+  if (premises_make_claim(arena, claim.formula, atoms->premises, &claim, &copies, &why))
     short_circuit_prepare(&claim);
   else
     ltl_claim_too_large(arena, &claim, why);
@@ -210,11 +220,12 @@ static bool automaton_claim(struct arena *arena, struct diag *diag, const struct
  * command that runs only one claim skips those with `continues_file`, with a warning. */
 static bool read_claims(struct arena *arena, struct diag *diag, const struct source *source,
                         const struct language_atoms *atoms, struct language_claims *claims,
-                        bool is_formula) {
+                        enum content content) {
   struct claim claim;
-  claims->hash = XXH3_64bits_withSeed(source->text, source->length, claims->hash);
-  if (is_formula)
-    return add_formula(arena, diag, source, atoms, claims);
+  claims->hash =
+      XXH3_64bits_withSeed(source->text, source->length, claims->hash + (content == GOAL));
+  if (content != AUTOMATA)
+    return add_formula(arena, diag, source, atoms, claims, content == GOAL);
   uint32_t n = 0;
   for (const struct hoa *hoa = hoa_read(arena, diag, source); hoa != NULL; hoa = hoa->next) {
     if (!automaton_claim(arena, diag, source, hoa, atoms, &claim))
@@ -245,32 +256,52 @@ static void name_question(struct arena *arena, const char *text, struct claim *c
 
 enum goal_form { GOAL_EXPRESSION, GOAL_EITHER, GOAL_FORMULA };
 
-/* An operator such as U may also be a variable. Unbalanced text must not get parentheses. */
-static enum goal_form form_of(const struct source *source) {
-  enum goal_form form = count_temporal(source) > 0 ? GOAL_EITHER : GOAL_EXPRESSION;
-  int depth = 0;
-  for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END && depth >= 0;
-       t = ltl_token_at(source, t.end)) {
-    depth += (t.kind == LTL_T_OPEN) - (t.kind == LTL_T_CLOSE);
-    if (ltl_token_is(source, t, "<>") || ltl_token_is(source, t, "[]"))
-      form = GOAL_FORMULA;
-  }
-  return depth == 0 ? form : GOAL_EXPRESSION;
+static bool accept_any(void *, struct diag *, struct span, uint32_t *number) {
+  *number = 0;
+  return true;
 }
 
-/* Adds the claim of `[] !goal`. If the goal is a formula, it only sets *negation, whose
- * counterexamples are the runs that are sought. */
+/* True if the text is no formula, and each temporal operator in it is a name of the model. */
+static bool uses_only_names(struct arena *arena, const struct source *source,
+                            const struct language_atoms *atoms) {
+  struct atom_reader reading = {.arena = arena, .atoms = atoms};
+  const struct ltl_reader reader = {
+      .atom = accept_any, .context = &reading, .declares = declares, .selects = selects};
+  if (ltl_parse(arena, diag_open(arena), source, &reader) != NULL)
+    return false;
+  for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
+       t = ltl_token_at(source, t.end))
+    if (is_temporal(t) &&
+        !declares(&reading, arena_text(arena, source->text + t.begin, t.end - t.begin), false))
+      return false;
+  return true;
+}
+
+/* An operator such as U may also be a variable. */
+static enum goal_form form_of(const struct source *source) {
+  for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END;
+       t = ltl_token_at(source, t.end))
+    if (ltl_token_is(source, t, "<>") || ltl_token_is(source, t, "[]"))
+      return GOAL_FORMULA;
+  return count_temporal(source) > 0 ? GOAL_EITHER : GOAL_EXPRESSION;
+}
+
+/* Adds the claim of `[] !goal`. If the goal is a formula, it only sets *formula. */
 static bool read_goal(struct arena *arena, struct diag *diag, const char *goal,
                       const struct language_atoms *atoms, struct language_claims *claims,
-                      const struct source **negation) {
+                      const struct source **formula) {
   const struct source *source = goal_source(arena, goal);
+  const struct source *text = atoms->expanded != NULL ? atoms->expanded : source;
   const struct span all = {source, 0, source->length};
-  const enum goal_form form = form_of(atoms->expanded != NULL ? atoms->expanded : source);
+  const enum goal_form form = form_of(text);
   const char *why = NULL;
   if (form == GOAL_FORMULA ||
       !atoms->add(atoms->context, form == GOAL_EITHER ? diag_open(arena) : diag, source, all)) {
-    *negation = goal_source(arena, arena_printf(arena, "!(%s)", goal));
-    return form != GOAL_EXPRESSION;
+    *formula = source;
+    if (form != GOAL_EITHER || !uses_only_names(arena, text, atoms))
+      return form != GOAL_EXPRESSION;
+    atoms->add(atoms->context, diag, source, all); /* for its errors */
+    return false;
   }
   claims->hash = XXH3_64bits_withSeed(goal, source->length + (size_t)1, claims->hash);
   struct claim claim = {.n_atoms = 1};
@@ -324,7 +355,7 @@ bool language_read_claims(struct arena *arena, struct diag *diag,
   for (uint32_t i = 0; i < options->n_formulas; i++) {
     const char *text = options->formula[i];
     const struct source *source = source_make(arena, "--ltl", text, (uint32_t)strlen(text));
-    if (!read_claims(arena, diag, source, atoms, claims, true))
+    if (!read_claims(arena, diag, source, atoms, claims, FORMULA))
       return false;
   }
   for (uint32_t i = 0; i < options->n_claims; i++) {
@@ -335,13 +366,13 @@ bool language_read_claims(struct arena *arena, struct diag *diag,
         source_read_as(arena, path, options->legacy.is_verbatim, &why);
     if (source == NULL)
       diag_error(diag, (struct span){0}, "%s: %s", path, why);
-    if (source == NULL || !read_claims(arena, diag, source, atoms, claims, false))
+    if (source == NULL || !read_claims(arena, diag, source, atoms, claims, AUTOMATA))
       return false;
   }
   for (uint32_t i = 0; i < options->n_goals; i++) {
-    const struct source *negation = NULL;
-    if (!read_goal(arena, diag, options->goal[i], atoms, claims, &negation) ||
-        (negation != NULL && !read_claims(arena, diag, negation, atoms, claims, true)))
+    const struct source *formula = NULL;
+    if (!read_goal(arena, diag, options->goal[i], atoms, claims, &formula) ||
+        (formula != NULL && !read_claims(arena, diag, formula, atoms, claims, GOAL)))
       return false;
     name_question(arena, options->goal[i], &claims->at[claims->n - 1]);
   }
@@ -357,14 +388,10 @@ struct ir_context {
   struct ir_model *model;
 };
 
-/* A language has `read_atom` if a condition in a claim follows other rules than one that `read`
- * parses, such as an invariant. */
 static bool add_condition(void *context, struct diag *diag, const struct source *text,
                           struct span span) {
   const struct ir_context *a = context;
-  struct ir_expr *condition = a->language->read_atom != NULL
-                                  ? a->language->read_atom(a->model, diag, text)
-                                  : a->language->read(a->model, diag, text);
+  struct ir_expr *condition = conditions_read(a->language, a->model, diag, text);
   if (condition != NULL)
     ir_add_atom(a->model, text->text, span, condition);
   return condition != NULL;
@@ -387,7 +414,7 @@ static bool has_name(void *context, const char *name, bool is_called) {
 }
 
 static bool add_claim(const struct language *language, struct ir_model *model,
-                      struct diag *diag, const struct source *source, bool is_formula,
+                      struct diag *diag, const struct source *source, enum content content,
                       enum premises_use premises) {
   struct ir_context asking = {language, model};
   const struct language_atoms atoms = {
@@ -398,9 +425,9 @@ static bool add_claim(const struct language *language, struct ir_model *model,
       .is_tolerant = model->is_tolerant,
       .is_flat = (language->traits & LANGUAGE_FLAT_LOGIC) != 0,
       .declares = has_name,
-      .expanded = is_formula ? formula_expand(language, model, source) : NULL};
+      .expanded = content != AUTOMATA ? formula_expand(language, model, source) : NULL};
   struct language_claims claims = {.n_atoms = model->atoms.n, .hash = model->hash};
-  if (!read_claims(model->arena, diag, source, &atoms, &claims, is_formula))
+  if (!read_claims(model->arena, diag, source, &atoms, &claims, content))
     return false;
   for (uint32_t i = 0; i < claims.n; i++)
     *ARENA_PUSH(model->arena, &model->claims) = claims.at[i];
@@ -416,14 +443,14 @@ bool language_add_formula(const struct language *language, struct ir_model *mode
       source_squeeze(model->arena, (struct span){source, 0, source->length}, FORMULA_WIDTH);
   if (language->add_formula == NULL ||
       !language->add_formula(model, diag, source, name, premises))
-    return add_claim(language, model, diag, source, true, premises);
+    return add_claim(language, model, diag, source, FORMULA, premises);
   model->hash = XXH3_64bits_withSeed(source->text, source->length, model->hash);
   return diag_errors(diag) == n_errors;
 }
 
 bool language_add_automaton(const struct language *language, struct ir_model *model,
                             struct diag *diag, const struct source *source) {
-  return add_claim(language, model, diag, source, false, PREMISES_IGNORED);
+  return add_claim(language, model, diag, source, AUTOMATA, PREMISES_IGNORED);
 }
 
 static struct language_claims claims_of(const struct ir_model *m) {
@@ -436,18 +463,42 @@ static void set_claims(struct ir_model *m, struct language_claims claims) {
   m->hash = claims.hash;
 }
 
+static bool is_balanced(const struct source *source) {
+  int depth = 0;
+  for (struct ltl_token t = ltl_token_at(source, 0); t.kind != LTL_T_END && depth >= 0;
+       t = ltl_token_at(source, t.end))
+    depth += (t.kind == LTL_T_OPEN) - (t.kind == LTL_T_CLOSE);
+  return depth == 0;
+}
+
+/* A formula that only the language can parse is negated as text, so its messages point at the
+ * whole goal. */
+static bool add_negation(const struct language *language, struct ir_model *m, struct diag *diag,
+                         const struct source *goal, struct language_atoms atoms) {
+  const uint32_t n_errors = diag_errors(diag);
+  const struct source *text =
+      goal_source(m->arena, arena_printf(m->arena, "!(%s)", goal->text));
+  if (language->add_formula == NULL ||
+      !is_balanced(atoms.expanded != NULL ? atoms.expanded : goal) ||
+      !language->add_formula(m, diag, text, text->text, atoms.premises))
+    return add_claim(language, m, diag, goal, GOAL, atoms.premises);
+  m->hash = XXH3_64bits_withSeed(text->text, text->length, m->hash);
+  diag_relocate(diag, text, (struct span){goal, 0, goal->length});
+  return diag_errors(diag) == n_errors;
+}
+
 static bool add_goal(const struct language *language, struct ir_model *m, struct diag *diag,
                      const char *goal, struct language_atoms atoms) {
   struct language_claims claims = claims_of(m);
-  const struct source *negation = NULL;
+  const struct source *formula = NULL;
   if (language->expand != NULL)
     atoms.expanded = language->expand(m, goal_source(m->arena, goal));
-  if (!read_goal(m->arena, diag, goal, &atoms, &claims, &negation))
+  if (!read_goal(m->arena, diag, goal, &atoms, &claims, &formula))
     return false;
   set_claims(m, claims);
-  if (negation == NULL)
+  if (formula == NULL)
     return true;
-  if (!language_add_formula(language, m, diag, negation, atoms.premises))
+  if (!add_negation(language, m, diag, formula, atoms))
     return false;
   assert(m->claims.n == claims.n + 1); /* a negation is never divided */
   name_question(m->arena, goal, &m->claims.at[claims.n]);
@@ -474,7 +525,7 @@ bool language_add_goals(const struct language *language, struct ir_model *model,
     model->n_properties = model->claim_start = 0; /* they must not end these searches */
   }
   if (options->listing == LANGUAGE_PARTS)
-    conditions_add_parts(model, &claims);
+    conditions_add_parts(language, model, &claims);
   for (uint32_t i = 0; i < options->n_values && options->listing == LANGUAGE_VALUES; i++)
     if (!conditions_add_values(language, model, diag, options->value[i], i, &claims))
       return false;

@@ -144,11 +144,11 @@ static void print_remarks(const struct child *c, const struct outcome *outcome,
   if (quiet)
     vacuous_print(outcome, "warning: ", false, texts->file[CHILD_MESSAGES]);
   if (c->test_suffix == NULL && c->hooks == NULL) {
-    asked_print_goals(outcome, "    ", UINT32_MAX, config_color(c->o, stdout),
+    asked_print_goals(outcome, "    ", ASKED_FULL, config_color(c->o, stdout),
                       texts->file[CHILD_REMARKS]);
     cuts_print(outcome, "    ", texts->file[CHILD_REMARKS]);
   }
-  asked_print_values(outcome, "    ", texts->file[CHILD_REMARKS]);
+  asked_print_values(outcome, "    ", ASKED_FULL, texts->file[CHILD_REMARKS]);
   vacuous_print(outcome, "    ", config_color(c->o, stdout), texts->file[CHILD_REMARKS]);
   if (c->test_suffix == NULL && !c->o->value[OPTION_NO_DEADLOCK].given &&
       !(c->hooks != NULL && outcome_skips_deadlocks(outcome)))

@@ -206,7 +206,7 @@ void print_warnings(const struct variants *variants, const struct loaded *search
 static void print_verdict(const struct loaded *l, const struct outcome *outcome, FILE *out) {
   outcome_print_answers(outcome, out);
   if (outcome->n_answers == 0 || outcome->result == NULL) {
-    asked_print_with_verdict(outcome, UINT32_MAX, config_color(l->o, out), out);
+    asked_print_with_verdict(outcome, ASKED_FULL, config_color(l->o, out), out);
   } else if (outcome->n_claims > 0) {
     outcome_print_word(outcome->claim->verdict, out, config_color(l->o, out));
     fprintf(out, "%s\n", outcome->claim->sentence);

@@ -1,8 +1,8 @@
 /* screen.c - the end of a report on a terminal. See screen.h.
  *
  * The reader's questions give the order: did it pass (the *head*), why not (the *body*), and
- * what about each property, and what next (the *foot*). Head and foot are always whole. The
- * body begins with what matters most, and gets the lines that remain.
+ * what about each property, and what next (the *foot*). The foot is always whole, and the head
+ * shortens only its answers. The body begins with what matters most, and gets the other lines.
  */
 #include "driver/output/screen.h"
 
@@ -20,7 +20,7 @@
 
 enum {
   MIN_BODY = 6,    /* lines, even if the head then leaves the screen */
-  MAX_GOALS = 3,   /* answers to --reachable in the head */
+  MIN_REMARKS = 2, /* the same without a counterexample, below shortened answers */
   RESUME_LINES = 3 /* of the note that follows the report, rerun_print_resume() */
 };
 
@@ -30,10 +30,11 @@ struct screen {
   const struct steps *steps;
   uint32_t columns;
   bool color;
+  enum asked_length answers;
 };
 
 static void print_head(const struct screen *s, FILE *out) {
-  asked_print_with_verdict(s->run, MAX_GOALS, s->color, out);
+  asked_print_with_verdict(s->run, s->answers, s->color, out);
 }
 
 static void print_body(const struct screen *s, FILE *out) {
@@ -109,15 +110,20 @@ static void print_clipped(const struct screen *s, const char *text, uint32_t row
 
 void screen_print(const struct loaded *l, const struct outcome *run, const struct rerun *rerun,
                   const struct steps *steps, FILE *out) {
-  const struct screen s = {run, rerun, steps, terminal_columns(out), config_color(l->o, out)};
-  const uint32_t rows = terminal_rows(out);
-  const uint32_t taken = 1 /* the prompt */ + height_of(&s, print_head) +
-                         height_of(&s, print_foot) +
-                         (rerun->from_write != NULL ? RESUME_LINES : 0);
+  struct screen s = {run,         rerun, steps, terminal_columns(out), config_color(l->o, out),
+                     ASKED_SCREEN};
+  const uint32_t rows = terminal_rows(out), head = height_of(&s, print_head);
+  const uint32_t foot = height_of(&s, print_foot) + 1 /* the prompt */ +
+                        (rerun->from_write != NULL ? RESUME_LINES : 0);
   char *body = text_of(&s, print_body);
+  const uint32_t wanted = body == NULL ? 0 : terminal_height(body, strlen(body), s.columns);
+  if (head + MIN_OF(wanted, MIN_BODY) + foot > rows)
+    s.answers = ASKED_BRIEF;
+  const uint32_t taken = height_of(&s, print_head) + foot;
+  const uint32_t least = steps == NULL && taken < head + foot ? MIN_REMARKS : MIN_BODY;
   print_head(&s, out);
   if (body != NULL)
-    print_clipped(&s, body, rows > taken + MIN_BODY ? rows - taken : MIN_BODY, out);
+    print_clipped(&s, body, rows > taken + least ? rows - taken : least, out);
   else
     print_body(&s, out);
   free(body);

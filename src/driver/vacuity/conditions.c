@@ -183,7 +183,14 @@ static bool search(struct tests *t, struct search_options methods) {
                                          merge_block};
   methods.store = (struct search_store_options){.kind = store_kinds[0], .migrates = true};
   methods.as_found = true;
-  methods.keep_going = lists_values(t);
+  if (lists_values(t)) {
+    const struct config_limits *limits = &t->sets->plan->config->limits;
+    methods.keep_going = true;
+    methods.limit.depth = limits->depth;
+    if (limits->states != 0 &&
+        (methods.limit.states == 0 || limits->states < methods.limit.states))
+      methods.limit.states = limits->states;
+  }
   if (t->premises == TS_NONE) {
     methods.visit = visit;
     methods.visitor = t;
@@ -233,10 +240,9 @@ static bool search_reduced(struct tests *t) {
   const struct job_task *task = t->sets->tasks->at;
   struct stages_reductions r = stages_reductions(plan, &(struct plan_task){.claim = TS_NONE});
   struct search_options options = methods_of(t);
-  options.limit.states =
-      STATES_FACTOR * MIN_OF(t->sets->costs->totals.states, INT32_MAX) + MIN_STATES;
-  if (lists_values(t))
-    options.limit.states = plan->config->limits.states;
+  if (!lists_values(t))
+    options.limit.states =
+        STATES_FACTOR * MIN_OF(t->sets->costs->totals.states, INT32_MAX) + MIN_STATES;
   if (plan->config->methods.reductions.is_given) {
     r.of_model = plan->loaded->reductions;
     r.kind = plan->loaded->wants_control ? reductions_automatic() : NULL;

@@ -3,6 +3,8 @@
 
 #include "ts/weak.h"
 
+#include <string.h>
+
 struct finder {
   struct arena *arena;
   struct outcome_parts *parts; /* by claim */
@@ -31,7 +33,10 @@ static bool is_unreachable_conjunction(const struct job_task *task, const struct
   if (!task->is_done || !outcome_is_unreachable(&task->attempt->outcome))
     return false;
   const struct claim *claim = &m->claims.at[task->attempt->task->claim];
-  return claim->goal != NULL && m->atoms.at[claim->first_atom].condition->kind == IR_AND;
+  if (claim->goal == NULL)
+    return false;
+  const enum ir_expr_kind kind = m->atoms.at[claim->first_atom].condition->kind;
+  return kind == IR_AND || (kind == IR_CONST && strstr(claim->goal, "&&") != NULL);
 }
 
 const struct outcome_parts *conjuncts_examine(const struct job_sets *sets) {

@@ -117,6 +117,7 @@ void value_sets_search(struct value_sets *v, const struct job_sets *sets, bool i
 
 static void name_values(struct arena *arena, const struct ir_expr *e,
                         struct outcome_values *set) {
+  e = e->kind == IR_COND && e->a->kind == IR_ALIVE ? e->b : e;
   e = e->kind == IR_FOREIGN ? e->b : e;
   if (e->kind != IR_VARIABLE && e->kind != IR_ELEMENT)
     return;

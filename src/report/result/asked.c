@@ -3,17 +3,24 @@
 
 #include "report/format/style.h"
 
-enum { MAX_PARTS = 3, MAX_ITEMS = 16 };
+/* The most that is printed: answers to --reachable, the parts of one, lists of values, and the
+ * items of one. */
+static const struct limits {
+  uint32_t goals, parts, lists, items;
+} limits[] = {[ASKED_FULL] = {UINT32_MAX, 3, UINT32_MAX, 16},
+              [ASKED_SCREEN] = {3, 3, UINT32_MAX, 16},
+              [ASKED_BRIEF] = {3, 1, 4, 3}};
 
 /* ---- goals ---- */
 
-static void print_parts(const struct outcome_parts *parts, const char *head, FILE *out) {
+static void print_parts(const struct outcome_parts *parts, const char *head, uint32_t most,
+                        FILE *out) {
   if (parts->each_holds)
     fprintf(out, "%s  each of its parts holds in some state, but never all together\n", head);
-  for (uint32_t i = 0; i < parts->never.n && i < MAX_PARTS; i++) {
+  for (uint32_t i = 0; i < parts->never.n && i < most; i++) {
     fprintf(out, "%s  '%s' is never true", head, parts->never.at[i]);
-    if (i + 1 == MAX_PARTS && parts->never.n > MAX_PARTS)
-      fprintf(out, ", like %u more", parts->never.n - MAX_PARTS);
+    if (i + 1 == most && parts->never.n > most)
+      fprintf(out, ", like %u more", parts->never.n - most);
     fputc('\n', out);
   }
 }
@@ -31,12 +38,11 @@ static void print_goal(const struct outcome *run, const struct outcome_claim *c,
   else
     fprintf(out, "%s%s", c->sentence, c->has_trail ? "" : audit_summary_caveat(&run->audit));
   fputc('\n', out);
-  if (c->verdict == OUTCOME_VIOLATED)
-    print_parts(&c->parts, head, out);
 }
 
-void asked_print_goals(const struct outcome *run, const char *head, uint32_t most, bool color,
-                       FILE *out) {
+void asked_print_goals(const struct outcome *run, const char *head, enum asked_length length,
+                       bool color, FILE *out) {
+  const uint32_t most = limits[length].goals;
   uint32_t n_others = 0;
   for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++)
     n_others += c->question != NULL && c->verdict != OUTCOME_VERIFIED ? 1 : 0;
@@ -45,6 +51,8 @@ void asked_print_goals(const struct outcome *run, const char *head, uint32_t mos
     uint32_t *left = &room[c->verdict == OUTCOME_VERIFIED];
     if (c->question != NULL && (*left > 0 || c->is_shown)) {
       print_goal(run, c, head, color, out);
+      if (c->verdict == OUTCOME_VIOLATED)
+        print_parts(&c->parts, head, limits[length].parts, out);
       *left -= MIN_OF(*left, 1);
     }
   }
@@ -82,7 +90,7 @@ static void print_range(const struct outcome_values *set, struct outcome_range r
     fprintf(out, "%s%d", r.low + 1 == r.high ? ", " : "..", (int)r.high);
 }
 
-static void print_set(const struct outcome_values *set, FILE *out) {
+static void print_set(const struct outcome_values *set, uint32_t most, FILE *out) {
   uint64_t n = 0;
   if (set->n_ranges == 0)
     fputs(set->is_exact ? "none, since it can never be evaluated" : "none found", out);
@@ -90,21 +98,27 @@ static void print_set(const struct outcome_values *set, FILE *out) {
     fputs("at least ", out);
   for (uint32_t i = 0; i < set->n_ranges; i++) {
     n += (uint64_t)((int64_t)set->range[i].high - set->range[i].low) + 1;
-    if (i >= MAX_ITEMS - 1 && i + 1 < set->n_ranges)
+    if (i >= most - 1 && i + 1 < set->n_ranges)
       continue;
-    fputs(i == 0 ? "" : i >= MAX_ITEMS ? ", …, " : ", ", out);
+    fputs(i == 0 ? "" : i >= most ? ", …, " : ", ", out);
     print_range(set, set->range[i], out);
   }
-  if (set->n_ranges > MAX_ITEMS)
+  if (set->n_ranges > most)
     fprintf(out, "; --json lists %s", number_grouped(n).at);
   fputs(set->is_exact ? " (exact)\n" : " (there may be more)\n", out);
 }
 
-void asked_print_values(const struct outcome *run, const char *head, FILE *out) {
-  for (uint32_t i = 0; i < run->n_values; i++) {
+void asked_print_values(const struct outcome *run, const char *head, enum asked_length length,
+                        FILE *out) {
+  const uint32_t most = limits[length].lists;
+  const uint32_t shown = run->n_values > most ? most - 1 : run->n_values;
+  for (uint32_t i = 0; i < shown; i++) {
     fprintf(out, "%svalues of %s: ", head, run->values[i].text);
-    print_set(&run->values[i], out);
+    print_set(&run->values[i], limits[length].items, out);
   }
+  if (shown < run->n_values)
+    fprintf(out, "%svalues of %u more expressions, which --details shows\n", head,
+            run->n_values - shown);
 }
 
 static void write_set(const struct outcome_values *set, struct json *json) {
@@ -138,10 +152,11 @@ void asked_write_values(const struct outcome *run, struct json *json) {
 
 /* ---- both ---- */
 
-void asked_print_with_verdict(const struct outcome *run, uint32_t most, bool color, FILE *out) {
+void asked_print_with_verdict(const struct outcome *run, enum asked_length length, bool color,
+                              FILE *out) {
   bool is_said = false;
-  asked_print_goals(run, "", most, color, out);
-  asked_print_values(run, "", out);
+  asked_print_goals(run, "", length, color, out);
+  asked_print_values(run, "", length, out);
   for (const struct outcome_claim *c = run->claim; c < run->claim + run->n_claims; c++)
     is_said |= c->question != NULL && c->is_shown && c->verdict == run->verdict &&
                c->verdict != OUTCOME_INCONCLUSIVE;

@@ -150,7 +150,7 @@ int outcome_status(const struct outcome *run) {
                                : expects ? expected_verdict(run)
                                          : run->verdict);
   bool is_cut = run->vacuity.is_cut;
-  for (uint32_t i = 0; i < run->n_values && !expects; i++)
+  for (uint32_t i = 0; i < run->n_values; i++)
     is_cut |= !run->values[i].is_exact;
   return status == EXIT_OK && is_cut ? EXIT_INCONCLUSIVE : status;
 }
@@ -588,8 +588,16 @@ void outcome_print_caveats(const struct outcome *run, FILE *out) {
   print_memory_model(run, out);
 }
 
+/* With --reachable, the verdict without weak memory may be an answer instead of a failure. */
+static bool also_fails_plainly(const struct outcome *run) {
+  for (uint32_t i = 0; i < run->n_claims; i++)
+    if (run->claim[i].question != NULL)
+      return false;
+  return run->plain.sentence != NULL && run->plain.verdict == OUTCOME_VIOLATED;
+}
+
 void outcome_print_sentence(const struct outcome *run, FILE *out) {
-  if (run->plain.sentence != NULL && run->plain.verdict == OUTCOME_VIOLATED)
+  if (also_fails_plainly(run))
     fputs("the model also fails without weak memory; with it, ", out);
   switch (run->verdict) {
   case OUTCOME_VERIFIED:

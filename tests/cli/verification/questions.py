@@ -4,7 +4,7 @@
 import random
 import sys
 
-from harness import ROUND, huge, main
+from harness import ROUND, huge, main, on_wide_terminal
 
 LOCK = """mtype = { idle, waiting, inside, lost };
 mtype at[2] = idle; bool busy; byte rounds;
@@ -44,6 +44,38 @@ def check_the_part_that_never_holds(t):
         answer = t.check("m.pml", *[word for goal in goals for word in ("--reachable", goal)], *options, status=1)
         assert [c["never_true"] for c in answer["claims"]] == [
             None, [], None, ["at[0] == lost", "at[rounds] == lost"], None], options
+
+
+def check_a_constant_part(t):
+    t.file("m.pml", "#define N 2\nbit ok; init { ok = 1 }")
+    answer = t.check("m.pml", "--reachable", "ok && N == 3", "--reachable", "(N == 3 && ok) && ok > 1", status=1)
+    assert [c["never_true"] for c in answer["claims"]] == [None, ["N == 3"], ["N == 3", "ok > 1"]]
+
+
+def check_an_answer_under_weak_memory_is_no_failure(t):
+    t.file("m.pml", "byte x; active [2] proctype P() { x++ }")
+    out = lines(t, "m.pml", "--memory-model", "tso", "--reachable", "x == 3", status=1)
+    assert out[0].startswith("not reachable: 'x == 3' holds in none"), out
+
+
+def check_errors_quote_the_goal(t):
+    t.file("m.pml", "byte i, X; init { i++; X++ }")
+    for goal, said in [("<> (i == 1", "1:4: error: this bracket is not closed"),
+                       ("i U", "1:4: error: the formula ends"),
+                       ("i U zz", "1:5: error: undeclared"), ("X == 1 && zz", "1:11: error: undeclared name 'zz'"),
+                       ("forall (k : 0 .. 1) { <> zz }", "1:1: error: undeclared name 'zz'")]:
+        printed = t.run("check", "m.pml", "--reachable", goal, status=2).stderr
+        assert "--reachable:" + said in printed and f"| {goal}\n" in printed, printed
+
+
+def check_many_answers_fit_the_screen(t):
+    t.file("m.pml", "short v; byte a, b, c; init { a--; b--; c--; do :: v < 2000 -> v = v + 37 :: else -> break od }")
+    asks = [word for k in range(1, 7) for word in ("--values", f"v*{k}00000")]
+    for name in ("COLUMNS", "LINES"):
+        t.environment.pop(name, None)
+    out = on_wide_terminal(t, 80, "check", "m.pml", *asks, "--reachable", "v == 3 && a == 1 && b == 2", rows=24)
+    assert sum(max(1, -(-len(line) // 80)) for line in out) < 24, out
+    assert "values of 3 more expressions, which --details shows" in out, out
 
 
 def check_an_example_run(t):
@@ -91,6 +123,16 @@ def check_values_beyond_an_error_or_a_limit(t):
     t.file("n.pml", "int n; init { do :: n++ od }")
     out = lines(t, "n.pml", "--values", "n", "--plan-after", "400", "--plan", "auto", "--max-states", "1000", status=3)
     assert out[0].startswith("values of n: at least 0..") and out[0].endswith("(there may be more)"), out
+    out = lines(t, "n.pml", "--values", "n", "--max-depth", "20", status=3)
+    assert out[0] == "values of n: at least 0..20 (there may be more)", out
+    out = lines(t, "n.pml", "--values", "n", "--ltl", "<> (n == 5)", "--max-states", "100", "--expect", "verified",
+                status=3)
+    assert out[0] == "values of n: at least 0..99 (there may be more)", out
+
+
+def check_values_of_a_process_that_is_not_alive(t):
+    t.file("m.pml", "proctype Q(byte a) { a++ } init { run Q(5) }")
+    assert values(t.check("m.pml", "--values", "Q[1]:a", "--reachable", "Q[1]:a == 0")) == [{0, 5, 6}]
 
 
 # ---- generated models ----
