@@ -227,7 +227,6 @@ static void serialize_paths(struct ts_paths *p, uint64_t n, struct arena *arena,
     return;
   if (reads)
     *p = (struct ts_paths){.at = ARENA_ARRAY(arena, n, struct ts_path), .n = (uint32_t)n};
-  // NOLINTNEXTLINE(clang-analyzer-core.NullPointerArithm): a writer passes n = p->n
   for (struct ts_path *path = p->at; path < p->at + n; steps += path++->n) {
     uint64_t more = path->n - 1;
     sink_pass_count(sink, &more, MAX_STEPS - steps);

@@ -293,7 +293,7 @@ bool outcome_is_unreachable(const struct outcome *);
 
 /* The exit status: 0 verified, 1 violated or failing as vacuous, 2 rejected, 3 inconclusive.
  * With expectations it is 0 if all are met, 3 if only inconclusive results miss them, and
- * otherwise 1. Without them, values that are not exact turn 0 into 3. */
+ * otherwise 1. Values that are not exact turn 0 into 3. */
 int outcome_status(const struct outcome *);
 
 /* One sentence about the error found; false if there is none. */

@@ -650,6 +650,7 @@ static bool is_same_model(const char *a, const char *b) {
 }
 
 /* After an edit, a check replaces its trail even if it now finds another kind of error. */
+// NOLINTBEGIN(clang-analyzer-unix.Malloc): the caller frees the lines
 static bool differ(struct head *a, struct head *b, enum search_error_kind kind_of_b) {
   bool is_edited = false;
   for (;;) {
@@ -661,6 +662,7 @@ static bool differ(struct head *a, struct head *b, enum search_error_kind kind_o
     is_edited |= strncmp(one, other, strlen("model 0123456789abcdef")) != 0;
   }
 }
+// NOLINTEND(clang-analyzer-unix.Malloc)
 
 bool trailfile_is_other(const char *path, const struct trailfile *trail) {
   struct head existing = {.file = fopen(path, "r")}, own = {0};
