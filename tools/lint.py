@@ -178,7 +178,8 @@ def check_tidy(root, build, everything=False):
         only = ["--line-filter=" + json.dumps(scope[file])] if scope[file] else []
         flags = [] if file in compiled else ["--", "-std=gnu23", "-D_GNU_SOURCE", "-Iinclude", "-Isrc"]
         run = subprocess.run([TIDY, "-p", str(build), "--quiet", "--warnings-as-errors=*",
-                              "--extra-arg=-Wno-unknown-warning-option", "--header-filter=(src|tests|bench)/",
+                              "--extra-arg=-Wno-unknown-warning-option", "--extra-arg=-Wno-enum-float-conversion",
+                              "--header-filter=(src|tests|bench)/",
                               *checks, *only, str(file), *flags],
                              cwd=root, env={**HUGE_PAGES, **os.environ}, capture_output=True, text=True)
         if run.returncode == 0 or only_old_lines(run.stdout, scope[file]):

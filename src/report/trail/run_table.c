@@ -280,7 +280,7 @@ static void mark_cycle(struct builder *b, uint32_t n) {
 static void build(struct builder *b) {
   struct steps *steps = b->steps;
   struct search_walk walk;
-  if (b->trail == NULL) {
+  if (b->step != NULL) {
     if (b->step->edge != NULL)
       read_cells(b->table, b->step->before, b->step->before_length, true);
     add_step(b, b->step);

@@ -282,7 +282,9 @@ static uint64_t count_elements(const struct tally *t) {
 }
 
 static uint64_t count_values(const struct tally *t) {
-  uint64_t n = t->hash == NULL ? count_elements(t) : t->n;
+  if (t->hash == NULL)
+    return count_elements(t);
+  uint64_t n = t->n;
   if (t->n == SKETCH)
     n = ((uint64_t)(SKETCH - 1) << 32) / (t->hash[SKETCH - 1] + UINT64_C(1));
   return t->n == SKETCH && n < SKETCH ? SKETCH : n;
