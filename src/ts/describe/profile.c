@@ -54,7 +54,7 @@ struct part {
 };
 
 /* The least and the greatest value, and a gap between them that has none. The gap keeps a
- * marker, such as 255 for "nobody", from making the range seem wide. */
+ * marker, such as 255 for "no process", from making the range seem wide. */
 struct range {
   int64_t low, high, gap_low, gap_high; /* the gap excludes its ends */
   bool has_values;
