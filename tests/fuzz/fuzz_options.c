@@ -48,7 +48,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   }
   struct option_given room[WORDS + 1];
   struct options options;
-  check_result(&options, options_parse(&options, argc, argv, room));
+  const bool is_parsed = options_parse(&options, argc, argv, room);
+  check_result(&options, is_parsed);
   free(text);
   return 0;
 }
