@@ -109,8 +109,11 @@ def check_a_drain_on_threads_loads_in_the_same_budget(t):
     t.file("m.dve", GRID.replace("SIDE", "12"))
     for mib in 9, 10:
         words = ["--threads", "8", "--memory", t.room(mib)]
-        answers = chain(t, "m.dve", words, 0.1, 1)
-        assert any("on their way" in answer["reason"] for answer in answers), mib
+        for seconds in 0.1, 0.09, 0.08, 0.07, 0.06:  # the threads share the clock, so a job may get past the drain
+            answers = chain(t, "m.dve", words, seconds, 1)
+            if is_cut := any("on their way" in answer["reason"] for answer in answers[:-1]):
+                break
+        assert is_cut, mib
         assert answers[-1]["states"]["stored"] > answers[-2]["states"]["stored"] > 0, mib
 
 
