@@ -65,7 +65,8 @@ def check_a_probe_follows_a_clock(t):
 @large
 def check_the_memory_of_the_symbolic_engine_does_not_end_that_probe(t):
     model = str(INPUTS / "deadlock-after-a-long-clock.pml")
-    t.environment["CAIRN_CPUS"] = "2"
+    # The engine keeps its core and its memory. On a spare core, the leader would add events beside the probe.
+    t.environment.update(CAIRN_CPUS="2", CAIRN_SYMBOLIC="last")
     answer = t.check(model, "--trail", "/dev/null", "--memory", "1500M", status=1)
     assert answer["error"]["length"] == 1600001 and answer["totals"]["events"] < 3e6, answer["totals"]
 
