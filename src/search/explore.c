@@ -22,6 +22,7 @@
 #include "search/error/errors.h"
 #include "search/migration/migration.h"
 #include "search/polling.h"
+#include "search/reduce/choose.h"
 #include "search/save.h"
 #include "search/step.h"
 #include "search/tree/tree.h"
@@ -48,22 +49,77 @@ static bool proviso_needs_store(const struct worker *w) {
   return w->reducer.proviso_uses_store && w->reducer.cost_model.tries != 0;
 }
 
-/* Submits a range of rows to the store, and passes the answers to the order. Afterwards, if
- * memory is short, the states may migrate. */
+/* Submits a range of rows to the store, and passes the answers to the order. False if the
+ * search has stopped. */
+static bool store_range(struct worker *w, struct open_range *range) {
+  struct search *s = w->search;
+  step_submit(w, range);
+  if (__builtin_expect(s->result->migration_failed, 0))
+    return false; /* states were lost, so the answers are invalid */
+  w->settling = range;
+  if (!w->order->settled(w->frontier, range))
+    search_limit(s, SEARCH_MEMORY);
+  w->settling = NULL;
+  return !s->stop;
+}
+
+/* Fires the state of tentative set i again, and stores the successors. `batch` is the range
+ * that held the set. False if the search has stopped. */
+static bool replace_set(struct worker *w, const struct open_range *batch, uint32_t i,
+                        bool is_in_full) {
+  struct tentative *t = &w->reducer.tentative;
+  struct refused_set set = {t->set[i].outcome, t->set[i].skipped, is_in_full ? UINT64_MAX : 1};
+  struct open open = {.number = t->set[i].number,
+                      .row = tentative_state(t, i),
+                      .length = t->set[i].length,
+                      .depth = batch->depth - 1,
+                      .into = &t->again};
+  rows_share_observers(&t->again, batch->rows);
+  for (bool more = true, is_first = true; more; is_first = false) {
+    more = step_fire_again(w, &open, is_first ? &set : NULL);
+    struct open_range all = {.rows = &t->again, .to = t->again.batch.n, .depth = batch->depth};
+    if (w->search->stop || !store_range(w, &all))
+      return false;
+  }
+  return true;
+}
+
+/* Checks the queue proviso for the tentative sets of a batch. The rows of a set that fails are
+ * all old, and others are stored in their place, so states keep the order of their parents. The
+ * range is left with the rows after the last such set. False if the search has stopped.
+ *
+ * A migration voids the lookup, so the remaining states are then fully expanded. */
+static bool confirm_sets(struct worker *w, struct open_range *range) {
+  struct tentative *t = &w->reducer.tentative;
+  const struct search_result *result = w->search->result;
+  const uint32_t migrations = result->n_migrations;
+  bool goes_on = true;
+  assert(range->request == OPEN_PUT && range->from == 0);
+  worker_look_up_tentative(w, range->rows);
+  for (uint32_t i = 0; i < t->n && goes_on; i++) {
+    if (result->n_migrations == migrations && worker_confirm_set(w, range->rows, &t->set[i]))
+      continue;
+    struct open_range before = *range;
+    before.to = t->set[i].from;
+    range->from = t->set[i].to;
+    goes_on = store_range(w, &before) &&
+              replace_set(w, range, i, result->n_migrations != migrations);
+  }
+  t->n = 0;
+  return goes_on;
+}
+
+/* Stores a range that the order has offered. Afterwards, if memory is short, the states may
+ * migrate. */
 static void submit(struct worker *w, struct open_range *range) {
   struct search *s = w->search;
   bool ahead = (w->order->traits & FRONTIER_AHEAD) && (s->store_kind->has & STORE_GUESSES) &&
                !proviso_needs_store(w) && s->requests == NULL;
   if (ahead && range->request == OPEN_FIRST && range->from < range->to)
     fire_ahead(w, range);
-  step_submit(w, range);
-  if (__builtin_expect(s->result->migration_failed, 0))
-    return; /* states were lost, so the answers are invalid */
-  w->settling = range;
-  if (!w->order->settled(w->frontier, range))
-    search_limit(s, SEARCH_MEMORY);
-  w->settling = NULL;
-  if (__builtin_expect(w->stats.stored >= s->migration.check_at, 0) && !s->stop)
+  if (w->reducer.tentative.n > 0 && !confirm_sets(w, range))
+    return;
+  if (store_range(w, range) && __builtin_expect(w->stats.stored >= s->migration.check_at, 0))
     search_migrate_if_due(s);
 }
 

@@ -285,6 +285,19 @@ bool step_fire(struct worker *w, struct open *open) {
   return more;
 }
 
+bool step_fire_again(struct worker *w, struct open *open, struct refused_set *set) {
+  struct rows *rows = open->into;
+  rows->batch.n = 0;
+  const bool more = set != NULL ? worker_replace_set(w, open, &open->cursor, set)
+                                : worker_fire(w, open, &open->cursor, NULL);
+  if (worker_faults(&rows->batch, 0) != TS_FINE)
+    worker_note_faults(w, open, 0);
+  worker_hash(w, open, 0);
+  set_parents(rows, 0, open->number, STORE_NONE);
+  w->clock.work += rows->batch.n + 1;
+  return more;
+}
+
 void step_check_deadlock(struct worker *w, struct open *open) {
   struct ts_batch *batch = &open->into->batch;
   bool begins = open_is_unfired(open);

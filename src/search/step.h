@@ -20,6 +20,11 @@ bool step_fire(struct worker *, struct open *);
  * errors. */
 void step_ahead(struct worker *, struct open *);
 
+/* Replaces the rows of open->into by further successors of a state whose reduced set was
+ * refused. Only the first call has that set. Returns as step_fire() does. */
+struct refused_set;
+bool step_fire_again(struct worker *, struct open *, struct refused_set *);
+
 /* Only checks whether an open state is a deadlock, and records that. Leaves its batch empty. */
 void step_check_deadlock(struct worker *, struct open *);
 

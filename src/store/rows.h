@@ -57,6 +57,16 @@ size_t rows_bytes(const struct ts_shape *, uint32_t capacity);
 bool rows_open(struct rows *, const struct ts_shape *, struct budget *, uint32_t capacity);
 void rows_close(struct rows *, struct budget *);
 
+/* Gives a batch the coverage arrays, counters and tick of another. */
+static inline void rows_share_observers(struct rows *rows, const struct rows *other) {
+  struct ts_batch batch = other->batch;
+  batch.edge = rows->batch.edge;
+  batch.rows = rows->batch.rows;
+  batch.n = 0;
+  batch.capacity = rows->batch.capacity;
+  rows->batch = batch;
+}
+
 /* Saves the current rows, or loads them into rows of the same shape and capacity. */
 void rows_serialize(struct rows *, struct sink *);
 

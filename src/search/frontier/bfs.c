@@ -261,8 +261,8 @@ static bool bfs_settled(struct frontier *f, const struct open_range *range) {
   if (f->queue.keeps == QUEUE_NOTHING)
     count_back_edges(f, range);
   bool fine = enqueue(f, range);
-  if (range->to < f->rows.batch.n)
-    return fine; /* a limit was hit */
+  if ((range->rows == &f->rows ? range->to : 0) < f->rows.batch.n)
+    return fine; /* more rows follow, or a limit was hit */
   f->rows.batch.n = 0;
   if (sheds(f))
     f->config.store_kind->shed(f->config.store, f->queue.head);

@@ -122,7 +122,8 @@ struct frontier_kind {
   /* Receives the answers for a range from ready(). range->to has been lowered if an error or a
    * limit ended the search. Rows that were inserted as STORE_NEW become open. A fully fired
    * state is closed once all its rows are answered, with tdtree_close_nodes() if there is a
-   * tree. False if memory ran out. */
+   * tree. False if memory ran out. With FRONTIER_LEVELS, the range may come in parts, and there
+   * may be ranges of foreign rows. */
   bool (*settled)(struct frontier *, const struct open_range *);
 
   /* Gives the next state to expand, or false if none is left. Called when no rows are ready. */
@@ -193,7 +194,7 @@ struct frontier_kind {
    * FRONTIER_LEVELS, level.known is false. */
   void (*report)(const struct frontier *, struct search_stats *);
   /* With FRONTIER_LEVELS and external_levels: makes the open states, if any, the next level.
-   * False if memory ran out. Such an order also accepts foreign rows in settled(). */
+   * False if memory ran out. */
   bool (*next_level)(struct frontier *);
   /* With FRONTIER_LEVELS: returns the widths of the levels, or NULL. The caller then owns the
    * array, *bytes bytes of BUDGET_OPEN. */

@@ -155,32 +155,18 @@ static void leave(struct partition *p, const struct waiter *waiter) {
   p->at.head++;
 }
 
-/* Fires another reduced set, or all events, and counts that instead of the refused set. True if
- * not all rows fit; p->at.rest is then the next event. The reducer takes only a set with a
- * successor outside the filter `refused`, so UINT64_MAX forces a full expansion. */
+/* True if not all rows fit; p->at.rest is then the next event. */
 static bool fire_another_set(struct partition *p, const struct open *open,
                              struct waiter *waiter) {
-  struct worker *w = &p->worker;
-  struct search_por_stats *choice = &w->stats.por;
-  const uint64_t skipped = choice->skipped -= waiter->skipped;
-  choice->reduced[waiter->outcome - POR_REDUCED]--;
+  struct refused_set set = {waiter->outcome, waiter->skipped,
+                            waiter->tries < MAX_TRIES ? waiter->sent : UINT64_MAX};
   p->at.rest = (struct ts_event){0, 0};
   p->at.rest_nth = 0;
-  w->reducer.refused = waiter->tries < MAX_TRIES ? waiter->sent : UINT64_MAX;
-  const uint32_t from = p->fired.batch.n;
-  const bool more = worker_fire_reduced(w, open, &p->at.rest);
-  worker_check_choice(w, open, from);
-  worker_offer_sample(w, open, from);
-  w->reducer.refused = 0;
-  waiter->skipped = cut_to_byte(choice->skipped - skipped);
-  waiter->outcome = w->reducer.outcome & 15;
+  const bool more = worker_replace_set(&p->worker, open, &p->at.rest, &set);
+  waiter->skipped = cut_to_byte(set.skipped);
+  waiter->outcome = set.outcome & 15;
   waiter->tries++;
-  if (w->reducer.outcome >= POR_REDUCED) {
-    choice->reduced[w->reducer.outcome - POR_REDUCED]++;
-  } else {
-    choice->refused++;
-    waiter->flags |= IS_IN_FULL;
-  }
+  waiter->flags |= set.outcome >= POR_REDUCED ? 0 : IS_IN_FULL;
   return more;
 }
 

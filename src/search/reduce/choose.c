@@ -114,16 +114,20 @@ static void sample_walk(struct worker *w, const struct open *open) {
  *   - Queue proviso, otherwise: the successor will be expanded later, as it is new or known to
  *     be open, or it is known to lead to a fully expanded state (queue_proviso.h).
  *
- * A partition cannot look successors up. It takes the first set, and returns for another if
+ * A sequential breadth-first search takes the first set, and checks it with the batch
+ * (tentative.h). A partition cannot look successors up. It too takes the first set, and returns for another if
  * their owners do not confirm it (parallel/waiting.c). Nor can a search whose store has
  * STORE_DEFERS. It has one successor revisited if that proves old, and ends a chain of revisits
  * with a full expansion. A model whose only possible errors are deadlocks needs no proviso.
  * src/search/reduce/PROOFS.md has the proofs, which also cover searches that delete states.
  */
 
+static bool checks_later(const struct worker *w) {
+  return w->reducer.is_tentative || w->overrides.defers_proviso || search_defers(w->search);
+}
+
 static bool looks_up(const struct worker *w) {
-  return w->reducer.proviso_uses_store && !w->overrides.defers_proviso &&
-         !search_defers(w->search);
+  return w->reducer.proviso_uses_store && !checks_later(w);
 }
 
 /* Lets the cache misses of look_up_rows() overlap with the choice of a set. */
@@ -195,20 +199,29 @@ static bool may_meet_proviso(const struct worker *w, const struct rows *rows, ui
   return false;
 }
 
+/* Whether a row that was looked up meets the queue proviso. Also records in the reducer if it
+ * is marked. */
+static bool leads_on(struct worker *w, const struct rows *rows, uint32_t i, uint64_t first) {
+  const enum queue_proviso_mark mark =
+      rows->answer[i] == STORE_NEW ? PROVISO_OPEN : mark_of(w, rows->ref[i], first);
+  w->reducer.meets_proviso |= mark == PROVISO_MARKED;
+  return mark != PROVISO_UNMARKED;
+}
+
 /* True if a row that is not skipped meets the proviso. The rows must be hashed and looked up.
- * Under the queue proviso, also records in the reducer whether such a row is marked. */
+ * If states are numbered, those after this one count as open, even if it is fired again. */
 static bool meets_proviso(struct worker *w, const struct open *open, uint32_t from,
                           const struct skip_set *skipped) {
   const struct rows *rows = open->into;
-  uint64_t first = first_open(w);
-  bool has_open = false;
+  bool meets = false;
   w->reducer.meets_proviso = false;
   if (!w->reducer.needs_proviso)
     return true;
   if (search_defers(w->search) && open->revisits == STORE_MAX_REVISITS)
     return false;
-  if (w->overrides.defers_proviso || search_defers(w->search))
-    return may_meet_proviso(w, rows, from, skipped);
+  if (checks_later(w))
+    return w->reducer.is_tentative || may_meet_proviso(w, rows, from, skipped);
+  const uint64_t first = first_open(w) == STORE_NONE ? STORE_NONE : open->number + 1;
   for (uint32_t i = from; i < rows->batch.n; i++) {
     if (is_skipped(rows, from, i, skipped))
       continue;
@@ -220,12 +233,9 @@ static bool meets_proviso(struct worker *w, const struct open *open, uint32_t fr
     }
     if (rows->answer[i] != STORE_NEW && first == STORE_NONE && rows->ref[i] == open->ref)
       continue; /* a self-loop; this state's mark is not set yet */
-    const enum queue_proviso_mark mark =
-        rows->answer[i] == STORE_NEW ? PROVISO_OPEN : mark_of(w, rows->ref[i], first);
-    has_open |= mark == PROVISO_OPEN;
-    w->reducer.meets_proviso |= mark == PROVISO_MARKED;
+    meets |= leads_on(w, rows, i, first);
   }
-  return has_open || w->reducer.meets_proviso;
+  return meets;
 }
 
 /* Makes sure that a successor in the accepted set is expanded later. The choice varies, so that
@@ -464,8 +474,12 @@ bool worker_fire_reduced(struct worker *w, const struct open *open, struct ts_ev
   uint32_t from = batch->n, note = 0;
   bool more = false, rejected = false;
   enum try_result result = TRY_NO_SET;
+  const uint64_t skipped = w->stats.por.skipped;
+  const bool advances = w->reducer.refused == 0 && first_open(w) != STORE_NONE;
   w->reducer.skipped = worker_skip(w, open);
-  if (first_open(w) != STORE_NONE && w->reducer.refused == 0)
+  w->reducer.is_tentative =
+      advances && w->reducer.tentative.capacity > 0 && !(w->watches.events & WATCH_FIRED);
+  if (advances)
     queue_proviso_advance(&w->reducer.queue_proviso, open->number, w->search->budget);
   if (cost_model_wants_walk(&w->reducer.cost_model) && !open->into->has_parents)
     sample_walk(w, open);
@@ -491,7 +505,57 @@ bool worker_fire_reduced(struct worker *w, const struct open *open, struct ts_ev
     tag_rows(batch, from, note);
   if (result == TRY_ACCEPTED && w->reducer.needs_proviso && search_defers(w->search))
     ask_revisit(open, from);
+  if (result == TRY_ACCEPTED && w->reducer.is_tentative)
+    tentative_add(&w->reducer.tentative, open, from, w->reducer.outcome,
+                  w->stats.por.skipped - skipped);
   remove_commuting(w, open, from, result == TRY_ACCEPTED);
+  return more;
+}
+
+/* ---- sets that are checked later ---- */
+
+/* Adjacent sets are looked up together. */
+void worker_look_up_tentative(struct worker *w, struct rows *rows) {
+  const struct tentative *t = &w->reducer.tentative;
+  for (uint32_t i = 0; i < t->n; i++) {
+    const uint32_t from = t->set[i].from;
+    while (i + 1 < t->n && t->set[i + 1].from == t->set[i].to)
+      i++;
+    w->search->store_kind->find(w->store, rows, from, t->set[i].to);
+  }
+}
+
+bool worker_confirm_set(struct worker *w, const struct rows *rows,
+                        const struct tentative_set *set) {
+  bool meets = false;
+  w->reducer.meets_proviso = false;
+  for (uint32_t i = set->from; i < set->to; i++)
+    meets |= leads_on(w, rows, i, set->number + 1);
+  if (w->reducer.meets_proviso)
+    queue_proviso_add(&w->reducer.queue_proviso, set->number, w->search->budget);
+  return meets;
+}
+
+bool worker_replace_set(struct worker *w, const struct open *open, struct ts_event *cursor,
+                        struct refused_set *set) {
+  struct search_por_stats *choice = &w->stats.por;
+  const uint64_t skipped = choice->skipped -= set->skipped;
+  const uint32_t from = open->into->batch.n;
+  choice->reduced[set->outcome - POR_REDUCED]--;
+  w->reducer.refused = set->successors;
+  w->reducer.outcome = POR_REFUSED;
+  const bool more = set->successors == UINT64_MAX && !w->overrides.defers_proviso
+                        ? worker_fire(w, open, cursor, NULL)
+                        : worker_fire_reduced(w, open, cursor);
+  worker_check_choice(w, open, from);
+  worker_offer_sample(w, open, from);
+  w->reducer.refused = 0;
+  set->skipped = choice->skipped - skipped;
+  set->outcome = w->reducer.outcome;
+  if (w->reducer.outcome >= POR_REDUCED)
+    choice->reduced[w->reducer.outcome - POR_REDUCED]++;
+  else
+    choice->refused++;
   return more;
 }
 

@@ -30,6 +30,22 @@ static inline void worker_check_choice(struct worker *w, const struct open *open
   if (__builtin_expect(w->search->options->reduce.check != NULL, 0))
     worker_report_choice(w, open, from);
 }
+/* Looks up the successors of the sets in reducer.tentative. */
+void worker_look_up_tentative(struct worker *, struct rows *);
+/* After that, for each set in turn, and only until the states migrate: true if it meets the
+ * queue proviso. */
+bool worker_confirm_set(struct worker *, const struct rows *, const struct tentative_set *);
+
+struct refused_set {
+  uint32_t outcome;    /* enum por_outcome */
+  uint64_t skipped;    /* the events that were counted as skipped */
+  uint64_t successors; /* for reducer.refused; UINT64_MAX asks for all events */
+};
+/* Fires another reduced set, or all events, of a state whose set has failed the proviso. That
+ * replaces the set in the statistics, and in `outcome` and `skipped`. Returns as
+ * worker_fire_reduced() does, but the rows need not be hashed. */
+bool worker_replace_set(struct worker *, const struct open *, struct ts_event *cursor,
+                        struct refused_set *);
 /* Reports the new states among the answered rows [from, to) to the cost model. */
 void worker_note_reached(struct worker *, const struct rows *, uint32_t from, uint32_t to);
 /* For the queue proviso in a partition. The first returns the mark of a stored state. The

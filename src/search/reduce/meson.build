@@ -5,5 +5,5 @@ search_sources += files(
   'por/dependencies.c', 'por/fair_steps.c',
   'por/guard_cache.c', 'por/guard_effects.c', 'por/local_steps.c', 'por/por.c',
   'por/process_view.c', 'por/relations.c', 'por/stubborn.c',
-  'proviso/queue_proviso.c', 'proviso/stack_proviso.c',
+  'proviso/queue_proviso.c', 'proviso/stack_proviso.c', 'proviso/tentative.c',
 )

@@ -19,6 +19,17 @@ bool reducer_uses_marks(const struct ts_shape *shape, const struct search_option
          (options->order.kind->traits & FRONTIER_NUMBERED) && options->forget.kind == NULL;
 }
 
+/* Whether the queue proviso may be checked with the batch. For longer states, copying them
+ * costs more than waiting for the store. */
+static bool may_be_tentative(const struct reducer *r, const struct ts_shape *shape,
+                             const struct search_options *options) {
+  enum { MAX_STRIDE = 1024 };
+  return r->proviso_uses_store && r->secondary == NULL && reducer_uses_marks(shape, options) &&
+         options->parallel.partitions == 0 && (options->store.kind->has & STORE_GUESSES) &&
+         (options->observer == NULL || options->observer->of_events == 0) &&
+         ts_stride(shape) <= MAX_STRIDE;
+}
+
 /* A secondary reduction, such as sleep sets, is applied on top of it, except in a product with
  * a claim. */
 bool reducer_open(struct reducer *r, const struct ts_shape *shape,
@@ -49,7 +60,8 @@ bool reducer_open(struct reducer *r, const struct ts_shape *shape,
   r->reduction = kind->open(&config);
   r->secondary_kind = secondary;
   r->secondary = secondary == NULL ? NULL : secondary->open(&config);
-  return r->reduction != NULL && (r->secondary != NULL || secondary == NULL);
+  return r->reduction != NULL && (r->secondary != NULL || secondary == NULL) &&
+         (!may_be_tentative(r, shape, options) || tentative_open(&r->tentative, shape, budget));
 }
 
 void reducer_close(struct reducer *r, struct budget *budget) {
@@ -61,6 +73,7 @@ void reducer_close(struct reducer *r, struct budget *budget) {
   r->secondary = NULL;
   stack_proviso_free(&r->stack_proviso);
   queue_proviso_free(&r->queue_proviso, budget);
+  tentative_close(&r->tentative, budget);
 }
 
 bool reducer_serialize(struct reducer *r, struct budget *budget, struct sink *sink) {

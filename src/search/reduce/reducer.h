@@ -5,6 +5,7 @@
 #include "search/reduce/por/cost_model.h"
 #include "search/reduce/proviso/queue_proviso.h"
 #include "search/reduce/proviso/stack_proviso.h"
+#include "search/reduce/proviso/tentative.h"
 #include "search/reduce/reduce.h"
 
 /* The outcome of partial order reduction in one state. */
@@ -27,11 +28,13 @@ struct reducer {
   bool is_fair;                /* only weakly fair cycles count */
   bool proviso_uses_store;     /* the proviso looks successors up in the store */
   bool meets_proviso;          /* the last reduced set satisfies the queue proviso */
-  /* In a partition: successors of this state that are known not to satisfy the proviso, as a
-   * set of reducer_bit(). 0: the state is fired for the first time. */
+  bool is_tentative;           /* the proviso of this state is checked with the batch */
+  /* Successors of this state that are known not to satisfy the proviso, as a set of
+   * reducer_bit(). 0: the state is fired for the first time. */
   uint64_t refused;
   struct queue_proviso queue_proviso;
   struct stack_proviso stack_proviso;
+  struct tentative tentative;
   const uint64_t *skipped; /* worker_skip() of the state that is being expanded */
   uint32_t outcome;        /* enum por_outcome of the last expanded state */
   struct cost_model cost_model;
