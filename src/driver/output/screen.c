@@ -92,7 +92,7 @@ static uint32_t height_of(const struct screen *s,
 }
 
 /* Prints as many of the lines as take at most `rows` rows, with one that says what is missing.
- */
+ * A heading is left out together with its items. */
 static void print_clipped(const struct screen *s, const char *text, uint32_t rows, FILE *out) {
   const size_t length = strlen(text);
   size_t n = length;
@@ -101,7 +101,7 @@ static void print_clipped(const struct screen *s, const char *text, uint32_t row
     for (const char *end = strchr(text, '\n');
          end != NULL && terminal_height(text, (size_t)(end + 1 - text), s->columns) < rows;
          end = strchr(end + 1, '\n'))
-      n = (size_t)(end + 1 - text);
+      n = end > text && end[-1] == ':' ? n : (size_t)(end + 1 - text);
   }
   fwrite(text, 1, n, out);
   if (n < length)

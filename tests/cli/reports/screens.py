@@ -90,6 +90,13 @@ def check_a_long_cause_gives_way(t):
     assert "h[7] waits at m.pml:9" in "\n".join(on_wide_terminal(t, COLUMNS, "check", "m.pml", "--details", rows=ROWS))
 
 
+def check_a_clipped_cause_ends_with_no_heading(t):
+    copy_models(t)
+    for rows in (22, 23, 24, 25):
+        lines = screen(t, "allocator.pml", "-DBUG", rows=rows)
+        assert not lines[lines.index("  … and more, which --details shows") - 1].endswith(":"), lines
+
+
 def check_a_quick_check_announces_no_violation_early(t):
     copy_models(t)
     words = ["check", "chain-polling-master.pml", "-D", "BUG"]
