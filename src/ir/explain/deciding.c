@@ -28,6 +28,11 @@ static bool add_part(struct descent *d, struct deciding_part part) {
   return true;
 }
 
+/* An operand that the arguments of a macro have made constant has no text but 0 or 1. */
+static bool is_folded(struct deciding_part part) {
+  return part.x->kind == IR_CONST && part.macro != NULL;
+}
+
 /* Returns true if no operand was left out. An operand of unknown value decides if both must, or
  * if the other one does not. */
 static bool descend(struct descent *d, struct deciding_part part) {
@@ -44,10 +49,12 @@ static bool descend(struct descent *d, struct deciding_part part) {
   if (x->kind == IR_NOT)
     return descend(d, a);
   const bool both_must = (x->kind == IR_AND) == part.result;
-  const bool has_a =
-      both_must || is_known_as(d, a.x, a.result) || is_known_as(d, b.x, !b.result);
-  const bool has_b =
-      both_must || is_known_as(d, b.x, b.result) || is_known_as(d, a.x, !a.result);
+  const bool has_a = both_must
+                         ? !is_folded(a)
+                         : is_known_as(d, a.x, a.result) || is_known_as(d, b.x, !b.result);
+  const bool has_b = both_must
+                         ? !is_folded(b)
+                         : is_known_as(d, b.x, b.result) || is_known_as(d, a.x, !a.result);
   if (!has_a && !has_b)
     return add_part(d, part);
   const uint32_t first = d->parts.n;

@@ -217,12 +217,14 @@ static void print_write(const struct ts_shape *shape, const struct last_write *w
   fputs(w->only_changes ? ", and has not changed since\n" : "\n", steps->out);
 }
 
-/* Returns the step that it has named, whose statement the next call does not repeat. */
-static uint32_t print_sender(const struct last_write *w, uint32_t named,
-                             const struct steps *steps) {
+/* Returns the send that it has named, whose statement the next call does not repeat. An atomic
+ * step may have several. */
+static struct origin_step print_sender(const struct last_write *w, struct origin_step named,
+                                       const struct steps *steps) {
   const bool is_copy = w->origin.sent.mover != NULL;
   const struct origin_step *sent = is_copy ? &w->origin.sent : &w->origin.used;
-  if (sent->mover == NULL || (!is_copy && (w->only_changes || sent->step == named)))
+  const bool is_named = sent->step == named.step && sent->mover == named.mover;
+  if (sent->mover == NULL || (!is_copy && (w->only_changes || is_named)))
     return named;
   fprintf(steps->out, "%*s", steps_note_indent(steps) + 2, "");
   if (is_copy)
@@ -230,18 +232,19 @@ static uint32_t print_sender(const struct last_write *w, uint32_t named,
   else
     fprintf(steps->out, "step %u read a value that was sent in step %u", w->origin.stored.step,
             sent->step);
-  if (sent->step != named) {
+  if (!is_named) {
     fputs(" by ", steps->out);
     origins_print_statement(steps->ts->shape, sent->mover, steps);
   }
   fputc('\n', steps->out);
-  return sent->step;
+  return *sent;
 }
 
 void writers_print(const struct writers *list, const struct steps *steps) {
   const struct ts_shape *shape = list->shape;
   const int indent = steps_note_indent(steps);
-  uint32_t n_earlier = 0, named = 0, sent = 0;
+  uint32_t n_earlier = 0, named = 0;
+  struct origin_step sent = {0};
   if (list->is_claim)
     fprintf(steps->out, "%*sthe claim reads the state before this step:\n", indent, "");
   for (uint32_t i = 0; i < list->n; i++) {
@@ -255,8 +258,8 @@ void writers_print(const struct writers *list, const struct steps *steps) {
     if (w->step == 0 || n_later >= WRITERS_LINES)
       continue;
     print_write(shape, w, steps);
-    named = print_earlier(w, named, steps);
     sent = print_sender(w, sent, steps);
+    named = print_earlier(w, named, steps);
   }
   if (n_earlier > 0)
     fprintf(steps->out, "%*s… and %u more; --json lists them\n", indent, "", n_earlier);

@@ -275,6 +275,25 @@ def check_a_long_assertion_keeps_its_macros(t):
     assert sent == {"a[2]": "c!req, 2"}
 
 
+def check_a_constant_part_of_a_macro_is_left_out(t):
+    head = "byte a[3] = { 1, 2, 1 };\n#define Rises(i) (i == 0 || a[i] >= a[i - 1])\n#define One(i) (i < 2 && a[i] == 1)\n"
+    t.file("m.pml", head + "init { assert(Rises(1) && Rises(2) || !One(0)) }")
+    assert t.check("m.pml", status=1)["error"]["values"] == \
+        "a[2] >= a[1] is false (in Rises(2)): a[2] = 1, a[1] = 2; a[0] == 1 is true (in One(0)): a[0] = 1"
+    t.file("m.pml", head + "init { Rises(1) && Rises(2) }")
+    assert "m.pml:4: a[2] >= a[1] is false (in Rises(2)): a[2] is 1, a[1] is 2\n" in t.run("check", "m.pml", status=1).stdout
+
+
+def check_each_value_has_its_own_send(t):
+    t.file("m.pml", "chan c = [2] of { byte }; byte x, y; active proctype A() { y = 7; atomic { c!1; c!2 } }\n"
+                    "active proctype B() { c?x; c?y; assert(x == y) }")
+    shown = [line.strip() for line in t.run("check", "m.pml", status=1).stdout.splitlines()]
+    first = shown.index("x was last written in step 3 by B[1]: c?x (m.pml:2)")
+    assert shown[first + 1:first + 5] == [
+        "its value was sent in step 2 by A[0]: c!1 (m.pml:1)", "y was last written in step 4 by B[1]: c?y (m.pml:2)",
+        "its value was sent in step 2 by A[0]: c!2 (m.pml:1)", "before that, A[0] changed it in step 1"], shown
+
+
 def check_what_is_unsure_is_left_out(t):
     t.file("m.pml", "chan c = [2] of { byte }; byte p, q, s;\ninit { c!9; c!1; c?p; c?q; s = p + q; assert(s < 5) }")
     assert "sent in" not in t.run("check", "m.pml", status=1).stdout
