@@ -48,6 +48,27 @@ def check_a_reduced_proof_mentions_a_late_wrap(t):
     assert "slice" in answer and "note: credit wraps around: -1 becomes 255 (m.pml:2)" in answer, answer
 
 
+WORKERS = """byte turn, rounds;
+active [%d] proctype W() {
+  byte i;
+  do :: i < %d -> i = %s :: else -> atomic { turn == 0 -> turn = 1 }; %s; turn = 0; i = 0 od
+}
+"""
+
+
+def check_a_sliced_counter_is_followed_until_it_wraps(t):
+    answer = t.check(t.file("m.pml", WORKERS % (4, 12, "i + 1", "rounds++")), "--plan-after", "20000")
+    assert "slice" in answer["plan"]["reductions"] and notes(answer) == ["rounds wraps around: 256 becomes 0"], answer
+
+
+def check_the_search_for_notes_is_short_without_a_counter(t):
+    """The clock counts work. The second model has no statement that could wrap, and so gets no such search."""
+    t.environment["CAIRN_CLOCK"] = "work"
+    work = [t.check(t.file("m.pml", WORKERS % (6, 6, step, "skip")))["totals"]["seconds"]
+            for step in ("i + 1", "(i + 1) % 8")]
+    assert work[1] < work[0] < 1.02 * work[1], work
+
+
 def check_a_proof_mentions_an_option_of_a_d_step(t):
     for options, passed in [(":: x < 9 -> x++ :: x < 8 -> skip", ["x < 8"]), (":: x < 9 :: c!1", ["c!1"]),
                             (":: x < 9 :: else", []), (":: x > 0 :: x < 9 :: c?1", []), (":: x < 9 :: a[x + 5]", [])]:
