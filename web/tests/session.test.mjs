@@ -91,6 +91,7 @@ scene("the table of a replication protocol and a chart of three processes fit", 
   assert.equal(await frameOf(page).locator("#names text").count(), 3);
   assert.equal(await overflowOf(page, "#chart"), 0);
   await sees(frameOf(page), "#writers", "to_client?answer");
+  await sees(frameOf(page), "#writers tr:last-child", /^step 5sent by server\[2\]: to_client!answer,n \+ 1$/);
 }, SCREEN);
 
 scene("after Stop, the counter comes first and the advice is whole", async page => {
