@@ -100,7 +100,7 @@ struct ir_model {
   struct ir_channel **channel;
   struct ir_process **process; /* includes any property automaton */
   struct ir_property *property;
-  uint32_t n_measures;
+  uint32_t n_measures, measure_capacity, property_capacity; /* see properties.c */
   struct ir_measure *measure;
   struct ts_unchecked *unchecked;
   struct ir_atoms atoms; /* the atomic propositions of the claims */

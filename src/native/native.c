@@ -381,7 +381,7 @@ static void ensure_property(struct ir_model *model) {
   model->property = ARENA_NEW(model->arena, struct ir_property);
   *model->property = (struct ir_property){
       .text = "initial values are defined", .is_assertion = true, .condition = holds};
-  model->n_properties = 1;
+  model->n_properties = model->property_capacity = 1;
 }
 
 /* If the initial values raise a model error, the model is compiled again as a single state that

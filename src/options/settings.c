@@ -6,6 +6,8 @@
  */
 #include "options/settings.h"
 
+#include "base/characters.h"
+
 #include <string.h>
 
 /* Limits, the engine, threads, ranks and output options are not recorded. */
@@ -32,16 +34,16 @@ bool settings_has(enum option option) {
 }
 
 const char *settings_text(const struct options *o, struct arena *arena) {
-  const char *text = "";
+  struct characters text = {0};
   for (enum option option = 0; option < OPTIONS; option++)
     for (uint32_t i = 0; i < o->n_given; i++) {
       const char *value = o->given[i].text;
       if (o->given[i].option == option && is_recorded(option))
-        text = arena_printf(arena, "%s%s--%s%s%s", text, *text ? " " : "",
-                            options_entry(option)->name, value == NULL ? "" : " ",
-                            value == NULL ? "" : value);
+        characters_printf(arena, &text, "%s--%s%s%s", text.n > 0 ? " " : "",
+                          options_entry(option)->name, value == NULL ? "" : " ",
+                          value == NULL ? "" : value);
     }
-  return text;
+  return characters_text(&text);
 }
 
 /* The recorded option that the text begins with, or OPTIONS. */

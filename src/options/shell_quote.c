@@ -2,20 +2,22 @@
  * of `cairn bench` have no backslash escapes. */
 #include "options/shell_quote.h"
 
+#include "base/characters.h"
 #include "base/clean.h"
 
 #include <string.h>
 
 /* $'...' keeps control characters from the terminal. */
 static const char *escaped(struct arena *arena, const char *word) {
-  const char *done = "$'";
+  struct characters done = {0};
   for (size_t n = 0; *word != '\0'; word++) {
     n = n > 1 ? n - 1 : clean_control(word);
-    done = n > 0 || *word == '\'' || *word == '\\'
-               ? arena_printf(arena, "%s\\%03o", done, (unsigned)(unsigned char)*word)
-               : arena_printf(arena, "%s%c", done, *word);
+    if (n > 0 || *word == '\'' || *word == '\\')
+      characters_printf(arena, &done, "\\%03o", (unsigned)(unsigned char)*word);
+    else
+      characters_add(arena, &done, word, 1);
   }
-  return arena_printf(arena, "%s'", done);
+  return arena_printf(arena, "$'%s'", characters_text(&done));
 }
 
 const char *shell_quote(struct arena *arena, const char *word) {
@@ -26,13 +28,13 @@ const char *shell_quote(struct arena *arena, const char *word) {
   for (const char *at = word; *at != '\0'; at++)
     if (*at != '\t' && clean_control(at) > 0)
       return escaped(arena, word);
-  const char *done = "'";
+  struct characters done = {0};
   for (;;) {
     size_t n = strcspn(word, "'");
-    done = arena_printf(arena, "%s%.*s", done, (int)n, word);
+    characters_add(arena, &done, word, n);
     if (word[n] == '\0')
-      return arena_printf(arena, "%s'", done);
-    done = arena_printf(arena, "%s'\"'\"'", done);
+      return arena_printf(arena, "'%s'", done.at);
+    characters_printf(arena, &done, "'\"'\"'");
     word += n + 1;
   }
 }

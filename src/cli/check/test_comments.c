@@ -12,6 +12,7 @@
 #include "driver/output/target.h"
 #include "options/shell_quote.h"
 
+#include "base/characters.h"
 #include "base/source.h"
 #include "lang/lang.h"
 
@@ -222,13 +223,14 @@ static const char *printable(char *text) {
 }
 
 static const char *command_of(struct arena *arena, const struct options *o) {
-  char *text = arena_printf(arena, "%s check %s", shell_quote(arena, o->program),
-                            shell_quote(arena, o->operand[0]));
+  struct characters text = {0};
+  characters_printf(arena, &text, "%s check %s", shell_quote(arena, o->program),
+                    shell_quote(arena, o->operand[0]));
   for (const struct option_given *g = o->given; g < o->given + o->n_given; g++)
-    text = arena_printf(arena, "%s --%s%s%s", text, options_entry(g->option)->name,
-                        g->text == NULL ? "" : " ",
-                        g->text == NULL ? "" : shell_quote(arena, g->text));
-  return printable(text);
+    characters_printf(arena, &text, " --%s%s%s", options_entry(g->option)->name,
+                      g->text == NULL ? "" : " ",
+                      g->text == NULL ? "" : shell_quote(arena, g->text));
+  return printable(text.at);
 }
 
 /* `check` has the line's options, position and text. */

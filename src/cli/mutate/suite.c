@@ -7,6 +7,7 @@
 #include "options/errors.h"
 
 #include "base/capture.h"
+#include "base/characters.h"
 #include "base/clock.h"
 #include "base/exit_status.h"
 #include "report/format/outfile.h"
@@ -237,11 +238,11 @@ static struct children read_lines(struct campaign *c) {
 }
 
 static const char *definitions_of(struct arena *arena, const struct options *o) {
-  const char *text = "";
+  struct characters text = {0};
   for (uint32_t i = 0; i < o->n_given; i++)
     if (is_definition(o->given[i].option))
-      text = arena_printf(arena, "%s\n%s", text, o->given[i].text);
-  return text;
+      characters_printf(arena, &text, "\n%s", o->given[i].text);
+  return characters_text(&text);
 }
 
 /* A line that cannot be read may have further macros after its mistake. */

@@ -4,6 +4,8 @@
 #include "ir/ir.h"
 #include "ts/claim.h"
 
+#include "base/characters.h"
+
 #include <string.h>
 
 bool claim_names_given(struct config_list names, const struct claim *claim) {
@@ -34,16 +36,16 @@ static bool has_claim(const struct ts_shape *shape, const char *name) {
 
 static const char *known_names(struct arena *arena, const struct ts_shape *shape) {
   const struct ts_notes *notes = ts_notes(shape);
-  const char *names = "";
+  struct characters names = {0};
   for (uint32_t i = 0; i < shape->n_claims + notes->n_unselected; i++) {
     const bool is_selected = i < shape->n_claims;
     if (is_selected && (claim_is_label(&shape->claim[i]) || shape->claim[i].is_requested))
       continue;
-    names = arena_printf(arena, "%s%s%s", names, *names == '\0' ? "" : ", ",
-                         is_selected ? shape->claim[i].name
-                                     : notes->unselected[i - shape->n_claims]);
+    characters_printf(arena, &names, "%s%s", names.n == 0 ? "" : ", ",
+                      is_selected ? shape->claim[i].name
+                                  : notes->unselected[i - shape->n_claims]);
   }
-  return names;
+  return characters_text(&names);
 }
 
 const char *claim_names_unknown(struct arena *arena, const struct ts_shape *shape,

@@ -11,6 +11,7 @@
 #include "options/shell_quote.h"
 
 #include "base/ascii.h"
+#include "base/characters.h"
 #include "base/clean.h"
 #include "base/staged.h"
 #include "base/system/system.h"
@@ -123,16 +124,15 @@ static const char *command_of(const struct rerun *r) {
 /* The options, each followed by a blank. It omits --resume, and those that Cairn has `chosen`
  * for a pass. */
 static const char *words_of(struct arena *arena, const struct options *o, unsigned chosen) {
-  const char *words = "";
+  struct characters words = {0};
   for (uint32_t i = 0; i < o->n_given; i++) {
     const enum option option = o->given[i].option;
     const char *text = o->given[i].text;
     if (option != OPTION_RESUME && !buffers_is_chosen(option, chosen))
-      words =
-          arena_printf(arena, "%s--%s %s%s", words, options_entry(option)->name,
-                       text == NULL ? "" : shell_quote(arena, text), text == NULL ? "" : " ");
+      characters_printf(arena, &words, "--%s %s%s", options_entry(option)->name,
+                        text == NULL ? "" : shell_quote(arena, text), text == NULL ? "" : " ");
   }
-  return words;
+  return characters_text(&words);
 }
 
 static const char *check_command(const struct rerun *r, const struct checkpoint *p) {

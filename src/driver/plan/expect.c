@@ -5,6 +5,7 @@
  */
 #include "driver/plan/expect.h"
 
+#include "base/characters.h"
 #include "base/clock.h"
 #include "ts/claim.h"
 
@@ -53,16 +54,17 @@ static bool names_task(const struct plan *p, const char *value, const struct pla
 
 static const char *unknown_name(const struct plan *p, const char *value) {
   struct arena *arena = p->loaded->arena;
-  const char *known = "";
+  struct characters known = {0};
   for (uint32_t i = 0; i < p->n_tasks; i++) {
     const struct claim *claim = claim_of(p, &p->task[i]);
     if (names_task(p, value, &p->task[i]))
       return NULL;
-    known = arena_printf(arena, "%s%s'%s'", known, i > 0 ? ", " : "",
-                         claim == NULL ? OUTCOME_SAFETY_TITLE : claim->name);
+    characters_printf(arena, &known, "%s'%s'", i > 0 ? ", " : "",
+                      claim == NULL ? OUTCOME_SAFETY_TITLE : claim->name);
   }
-  char *text = arena_printf(
-      arena, "--expect %.200s names no property of this check: choose from %s", value, known);
+  char *text =
+      arena_printf(arena, "--expect %.200s names no property of this check: choose from %s",
+                   value, characters_text(&known));
   for (char *c = text; *c != '\0'; c++)
     *c = (unsigned char)*c < 32 || *c == 127 ? '?' : *c;
   return text;

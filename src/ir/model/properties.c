@@ -1,7 +1,8 @@
 /* properties.c - adds invariants, measures, atoms, acceptance claims and variables to a model.
- * Lists live in the model's arena, so most grow by being copied. */
+ * Lists live in the model's arena. */
 #include "ir/ir.h"
 
+#include <string.h>
 #include <xxhash.h>
 
 #define SHOWN_WIDTH 200u /* bytes of a text that are shown */
@@ -10,16 +11,22 @@ static const char *text_of(const struct ir_model *m, const struct source *source
   return source_squeeze(m->arena, (struct span){source, 0, source->length}, SHOWN_WIDTH);
 }
 
+/* Makes room for item n of a list. `*capacity` is 0 if the list was made elsewhere. */
+static void *with_room(struct ir_model *m, void *list, uint32_t n, uint32_t *capacity,
+                       size_t size) {
+  if (n < *capacity)
+    return list;
+  *capacity = 2 * n + 1;
+  void *all = arena_array(m->arena, *capacity, size);
+  return n == 0 ? all : memcpy(all, list, n * size);
+}
+
 void ir_add_invariant(struct ir_model *m, const struct source *source,
                       struct ir_expr *condition) {
-  const uint32_t n = m->n_properties;
-  struct ir_property *all = ARENA_ARRAY(m->arena, n + (size_t)1, struct ir_property);
-  for (uint32_t i = 0; i < n; i++)
-    all[i] = m->property[i];
-  all[n] = (struct ir_property){
+  m->property =
+      with_room(m, m->property, m->n_properties, &m->property_capacity, sizeof *m->property);
+  m->property[m->n_properties++] = (struct ir_property){
       .span = {source, 0, source->length}, .text = text_of(m, source), .condition = condition};
-  m->property = all;
-  m->n_properties = n + 1;
   m->hash = XXH3_64bits_withSeed(source->text, source->length, m->hash);
 }
 
@@ -60,13 +67,9 @@ void ir_add_acceptance(struct ir_model *m, const char *description, struct span 
 }
 
 void ir_add_measure(struct ir_model *m, const struct source *source, struct ir_expr *value) {
-  const uint32_t n = m->n_measures;
-  struct ir_measure *all = ARENA_ARRAY(m->arena, n + (size_t)1, struct ir_measure);
-  for (uint32_t i = 0; i < n; i++)
-    all[i] = m->measure[i];
-  all[n] = (struct ir_measure){.text = text_of(m, source), .value = value};
-  m->measure = all;
-  m->n_measures = n + 1;
+  m->measure =
+      with_room(m, m->measure, m->n_measures, &m->measure_capacity, sizeof *m->measure);
+  m->measure[m->n_measures++] = (struct ir_measure){.text = text_of(m, source), .value = value};
 }
 
 void ir_add_variable(struct ir_model *m, struct ir_variable *x, struct ir_process *process) {

@@ -9,6 +9,8 @@
 #include "lang/promela/mutate.h"
 #include "lang/promela/text/token.h"
 
+#include "base/characters.h"
+
 #include <string.h>
 
 static const struct promela_grammar grammar = {promela_parse_primary, promela_parse_receive,
@@ -249,19 +251,20 @@ static const struct source *read_claim(struct arena *arena, struct diag *diag,
   return source_make(arena, file->name, text, (uint32_t)strlen(text));
 }
 
-static const char *join_texts(struct arena *arena, const char *before, const char *const *text,
-                              uint32_t n) {
+static void add_texts(struct arena *arena, struct characters *all, const char *const *text,
+                      uint32_t n) {
   for (uint32_t i = 0; i < n; i++)
-    before = arena_printf(arena, "%s %s", before, text[i]);
-  return before;
+    characters_printf(arena, all, " %s", text[i]);
 }
 
 /* The expressions of the command line as one text. */
 static const char *later_texts(struct arena *arena, const struct language_options *o) {
-  const char *text = join_texts(arena, "", o->condition, o->n_conditions);
-  text = join_texts(arena, text, o->formula, o->n_formulas);
-  text = join_texts(arena, text, o->value, o->n_values);
-  return join_texts(arena, text, o->goal, o->n_goals);
+  struct characters all = {0};
+  add_texts(arena, &all, o->condition, o->n_conditions);
+  add_texts(arena, &all, o->formula, o->n_formulas);
+  add_texts(arena, &all, o->value, o->n_values);
+  add_texts(arena, &all, o->goal, o->n_goals);
+  return characters_text(&all);
 }
 
 /* The command line is expanded behind the model, to see which macros its properties use.

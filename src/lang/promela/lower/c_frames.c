@@ -6,6 +6,7 @@
 #include "lang/promela/lower/embedded.h"
 
 #include "base/ascii.h"
+#include "base/characters.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -71,17 +72,6 @@ static const char *take_replacement(struct promela_lower *l, struct embedded_wor
   return arena_printf(l->arena, "P%s", embedded_frame_name(frame));
 }
 
-struct characters {
-  char *at;
-  uint32_t n, capacity;
-};
-
-static void append(struct arena *arena, struct characters *out, const char *text,
-                   size_t length) {
-  for (size_t i = 0; i < length; i++)
-    *ARENA_PUSH(arena, out) = text[i];
-}
-
 const char *embedded_for_any_process(struct promela_lower *l, const char *text) {
   struct characters out = {0};
   const char *rest = text; /* what has not been copied yet */
@@ -89,8 +79,8 @@ const char *embedded_for_any_process(struct promela_lower *l, const char *text) 
     const char *replacement = take_replacement(l, &w);
     if (replacement == NULL)
       continue;
-    append(l->arena, &out, rest, (size_t)(w.at - rest));
-    append(l->arena, &out, replacement, strlen(replacement));
+    characters_add(l->arena, &out, rest, (size_t)(w.at - rest));
+    characters_add(l->arena, &out, replacement, strlen(replacement));
     rest = w.at + w.length;
   }
   return out.n == 0 ? text : arena_printf(l->arena, "%.*s%s", (int)out.n, out.at, rest);

@@ -5,35 +5,27 @@
  */
 #include "lang/promela/text/preprocess.h"
 
-struct characters {
-  char *at;
-  uint32_t n, capacity;
-};
-
-static void append(struct arena *arena, struct characters *text, const char *part, size_t n) {
-  for (size_t i = 0; i < n; i++)
-    *ARENA_PUSH(arena, text) = part[i];
-}
+#include "base/characters.h"
 
 static void append_macro(struct arena *arena, struct characters *text,
                          const struct promela_macro *macro) {
-  append(arena, text, "#define ", 8);
-  append(arena, text, macro->name, macro->length);
-  append(arena, text, "(", macro->is_function);
+  characters_add(arena, text, "#define ", 8);
+  characters_add(arena, text, macro->name, macro->length);
+  characters_add(arena, text, "(", macro->is_function);
   for (uint32_t i = 0; i < macro->parameters.n; i++) {
     const struct promela_token *name = &macro->parameters.at[i];
     const bool is_rest = macro->is_variadic && i + 1 == macro->parameters.n;
-    append(arena, text, ",", i > 0);
+    characters_add(arena, text, ",", i > 0);
     if (!is_rest || !promela_token_is(name, "__VA_ARGS__"))
-      append(arena, text, name->text, name->length);
-    append(arena, text, "...", is_rest ? 3 : 0);
+      characters_add(arena, text, name->text, name->length);
+    characters_add(arena, text, "...", is_rest ? 3 : 0);
   }
-  append(arena, text, ")", macro->is_function);
+  characters_add(arena, text, ")", macro->is_function);
   for (uint32_t i = 0; i < macro->body.n; i++) {
-    append(arena, text, " ", i == 0 || macro->body.at[i].space);
-    append(arena, text, macro->body.at[i].text, macro->body.at[i].length);
+    characters_add(arena, text, " ", i == 0 || macro->body.at[i].space);
+    characters_add(arena, text, macro->body.at[i].text, macro->body.at[i].length);
   }
-  append(arena, text, " /**/\n", 6); /* a final backslash must not join the next line */
+  characters_add(arena, text, " /**/\n", 6); /* a final backslash must not join the next line */
 }
 
 const struct source *promela_pp_definitions(struct promela_preprocessor *pp) {
