@@ -69,13 +69,15 @@ static void find_dirty(struct dead *d) {
   initial_dirty(d, first);
   for (uint32_t w = 0; w < d->words; w++) /* clear_initial() has zeroed the rest */
     first[w] &= dead_at(d, d->live, p->initial)[w];
-  for (bool again = true; again;) {
-    again = false;
+  uint32_t *grown = ARENA_ARRAY(d->arena, p->n_locations, uint32_t); /* in which round */
+  for (uint32_t round = 1, last = 0; round <= last + 1; round++) {
     arena_poll(d->arena);
-    for (uint32_t k = 0; k < p->n_edges; k++) {
-      clear_at(d, &p->edge[k], after);
-      if (!(p->edge[k].flags & IR_ENDS))
-        again |= dead_unite(d, dead_at(d, d->dirty, p->edge[k].to), after);
+    for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++) {
+      if ((e->flags & IR_ENDS) || grown[e->from] + 1 < round) /* its input is as it was */
+        continue;
+      clear_at(d, e, after);
+      if (dead_unite(d, dead_at(d, d->dirty, e->to), after))
+        last = grown[e->to] = round;
     }
   }
 }

@@ -235,18 +235,22 @@ bool dead_unite(const struct dead *d, uint64_t *to, const uint64_t *from) {
   return more;
 }
 
+/* A round skips the edges whose input has stayed the same since the previous one began. */
 static void find_live(struct dead *d) {
   const struct ir_process *p = d->process;
-  for (bool again = true; again;) {
-    again = false;
+  uint32_t *grown = ARENA_ARRAY(d->arena, p->n_locations, uint32_t); /* in which round */
+  for (uint32_t round = 1, last = 0; round <= last + 1; round++) {
     arena_poll(d->arena);
     for (uint32_t k = p->n_edges; k-- > 0;) {
       const struct ir_edge *e = &p->edge[k];
+      if (grown[e->to] + 1 < round)
+        continue;
       memset(d->set, 0, d->words * sizeof *d->set);
       if (!(e->flags & IR_ENDS))
         dead_unite(d, d->set, dead_at(d, d->live, e->to));
       before_edge(d, d->set, e);
-      again |= dead_unite(d, dead_at(d, d->live, e->from), d->set);
+      if (dead_unite(d, dead_at(d, d->live, e->from), d->set))
+        last = grown[e->from] = round;
     }
   }
 }

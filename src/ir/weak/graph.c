@@ -96,8 +96,10 @@ void weak_open_process(struct weak *w, struct weak_process *p, struct ir_process
   *p = (struct weak_process){.process = process, .is_init = is_init, .is_direct = is_init};
   for (uint32_t i = 0; i < process->n_locations; i++)
     *ARENA_PUSH(w->arena, &p->locations) = process->location[i];
-  for (uint32_t i = 0; i < process->n_edges; i++)
+  for (uint32_t i = 0; i < process->n_edges; i++) {
     copy_edge(w, p, &process->edge[i]);
+    p->has_escapes |= process->edge[i].escape != 0;
+  }
   struct label_search s = {process, ARENA_ARRAY(w->arena, process->n_locations, bool)};
   ir_visit_model(w->model, &(struct ir_visitor){note_label, &s});
   p->is_tested = s.is_tested;
@@ -190,37 +192,56 @@ bool weak_stores(const struct weak *w, const struct ir_edge *e,
   return reference == NULL ? weak_stores_in(w, e, w->reading) : weak_assigns(e, reference);
 }
 
-static bool has_store_before(const struct weak *w, const struct weak_process *p,
-                             uint32_t location, const struct ir_expr *reference,
-                             bool *is_seen) {
-  if (is_seen[location])
-    return false;
-  is_seen[location] = true;
-  for (uint32_t i = 0; i < p->edges.n; i++) {
-    const struct ir_edge *e = &p->edges.at[i].edge;
-    if (e->to == location && weak_is_held(p, e) &&
-        (weak_stores(w, e, reference) || has_store_before(w, p, e->from, reference, is_seen)))
+struct store_search {
+  const struct weak *weak;
+  const struct weak_process *process;
+  const struct ir_expr *reference;    /* as for weak_stores() */
+  const struct ir_variable *variable; /* if not NULL, any of its elements counts instead */
+  bool *is_seen;                      /* by location */
+};
+
+static bool is_wanted_store(const struct store_search *s, const struct ir_edge *e) {
+  if (s->variable == NULL)
+    return weak_stores(s->weak, e, s->reference);
+  for (uint32_t k = 0; k < e->n_effects; k++) {
+    const struct ir_expr *target = e->effect[k].target;
+    if (weak_is_reference(target) && target->variable == s->variable && weak_assigns(e, target))
       return true;
   }
   return false;
 }
 
+static bool has_store_before(const struct store_search *s, uint32_t location) {
+  const struct weak_process *p = s->process;
+  if (s->is_seen[location])
+    return false;
+  s->is_seen[location] = true;
+  for (uint32_t i = 0; i < p->edges.n; i++) {
+    const struct ir_edge *e = &p->edges.at[i].edge;
+    if (e->to == location && weak_is_held(p, e) &&
+        (is_wanted_store(s, e) || has_store_before(s, e->from)))
+      return true;
+  }
+  return false;
+}
+
+static bool search_store(struct store_search s, uint32_t location) {
+  struct arena *scratch = arena_open_nested(s.weak->arena);
+  s.is_seen = ARENA_ARRAY(scratch, s.process->locations.n, bool);
+  const bool has_store = has_store_before(&s, location);
+  arena_close(scratch);
+  return has_store;
+}
+
 bool weak_may_have_stored(struct weak *w, const struct weak_process *p, uint32_t location,
                           const struct ir_expr *reference) {
-  return has_store_before(w, p, location, reference,
-                          ARENA_ARRAY(w->arena, p->locations.n, bool));
+  return search_store((struct store_search){.weak = w, .process = p, .reference = reference},
+                      location);
 }
 
 bool weak_may_have_stored_variable(struct weak *w, const struct weak_process *p,
                                    uint32_t location, const struct ir_variable *v) {
-  for (const struct weak_edge *e = p->edges.at; e < p->edges.at + p->edges.n; e++)
-    for (uint32_t k = 0; k < e->edge.n_effects && weak_is_held(p, &e->edge); k++) {
-      const struct ir_expr *target = e->edge.effect[k].target;
-      if (weak_is_reference(target) && target->variable == v &&
-          weak_may_have_stored(w, p, location, target))
-        return true;
-    }
-  return false;
+  return search_store((struct store_search){.weak = w, .process = p, .variable = v}, location);
 }
 
 struct channel_choice {
@@ -347,7 +368,7 @@ bool weak_begin_arrival(struct weak *w, const struct weak_process *p, uint32_t l
                         struct ir_edge *arrival) {
   *arrival =
       (struct ir_edge){.from = location, .to = location, .is_added = true, .is_arrival = true};
-  for (uint32_t i = 0; i < p->edges.n; i++) {
+  for (uint32_t i = 0; p->has_escapes && i < p->edges.n; i++) {
     const struct ir_edge *e = &p->edges.at[i].edge;
     if (e->from == location && e->escape != 0) {
       diag_error(w->diag, e->span,

@@ -47,7 +47,8 @@ struct weak_edges {
 struct weak_process {
   struct ir_process *process;
   bool is_init;
-  bool is_direct; /* it is init, and acts directly on memory in this reading */
+  bool is_direct;   /* it is init, and acts directly on memory in this reading */
+  bool has_escapes; /* some edge belongs to an `unless` */
   struct weak_edges edges;
   struct {
     struct ir_location *at;
