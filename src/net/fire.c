@@ -130,9 +130,10 @@ struct firing {
   const struct fire *f;
   const uint8_t *state;
   const uint64_t *skip;
-  struct ts_batch *out; /* NULL: actions are only counted */
+  struct ts_batch *out; /* NULL: actions are only counted or visited */
   uint32_t *counted;
-  uint32_t from; /* earlier actions are skipped */
+  const struct fire_visitor *visitor; /* or NULL */
+  uint32_t from;                      /* earlier actions are skipped */
 };
 
 static uint32_t count_range(const struct firing *w, uint32_t a, uint32_t b) {
@@ -149,11 +150,18 @@ static uint32_t count_range(const struct firing *w, uint32_t a, uint32_t b) {
   return b;
 }
 
+static uint32_t visit_range(const struct firing *w, uint32_t a, uint32_t b) {
+  for (uint32_t i = a; i < b; i++)
+    if (guards_hold(w->f, &w->f->action[i], w->state))
+      w->visitor->visit(w->visitor->context, i);
+  return b;
+}
+
 /* Fires the enabled actions in [a, b), whose watch holds. Returns the first that did not fit
  * into the batch, or b. */
 static inline uint32_t fire_range(const struct firing *w, uint32_t a, uint32_t b) {
   if (w->out == NULL)
-    return count_range(w, a, b);
+    return w->visitor != NULL ? visit_range(w, a, b) : count_range(w, a, b);
   for (uint32_t i = MAX_OF(w->from, a); i < b; i++) {
     if (!guards_hold(w->f, &w->f->action[i], w->state) ||
         (w->skip != NULL && bits_test(w->skip, i)))
@@ -309,6 +317,14 @@ int32_t fire_successors(const struct fire *f, const uint8_t *state, struct ts_ev
     return TS_DONE;
   *cursor = (struct ts_event){left, 0};
   return TS_MORE;
+}
+
+void fire_visit(const struct fire *f, const uint8_t *state, struct fire_visitor visitor) {
+  const struct firing w = {.f = f, .state = state, .visitor = &visitor};
+  if (f->ranked == NULL)
+    fire_all(&w);
+  else
+    fire_highest(w);
 }
 
 /* Each unit contributes its largest range, and each counter all the actions it watches. f->unit

@@ -101,6 +101,14 @@ bool fire_predecessor(const struct fire *, uint32_t action, const uint8_t *state
  * NULL). Not for nets with priorities. */
 uint32_t fire_count(const struct fire *, const uint8_t *state, const uint64_t *skip);
 
+struct fire_visitor {
+  void (*visit)(void *context, uint32_t action);
+  void *context;
+};
+
+/* Visits the actions for which fire_enabled() is true. */
+void fire_visit(const struct fire *, const uint8_t *state, struct fire_visitor);
+
 /* An upper bound on the number of actions enabled in one state; TS_NONE if unknown. */
 uint32_t fire_max_enabled(const struct fire *);
 

@@ -6,6 +6,8 @@
  */
 #include "net/query.h"
 
+#include "net/disabled.h"
+
 #include "net/fire.h"
 
 #include <string.h>
@@ -38,14 +40,12 @@ static uint64_t tokens_of(const struct net_queries *q, uint32_t group, const uin
 /* Keeps the groups that this marking leaves undecided. Returns their number. */
 static uint32_t keep_undecided(const struct net_queries *q, const struct net_query *query,
                                uint32_t *left, uint32_t n_left, const uint8_t *state) {
+  if (query->kind != NET_STABLE)
+    return disabled_keep(q->model, left, n_left, state);
   uint32_t n = 0;
-  for (uint32_t i = 0; i < n_left; i++) {
-    bool stays = query->kind == NET_STABLE
-                     ? tokens_of(q, left[i], state) == tokens_of(q, left[i], q->initial)
-                     : !net_group_enabled(q->model, left[i], state);
-    if (stays)
+  for (uint32_t i = 0; i < n_left; i++)
+    if (tokens_of(q, left[i], state) == tokens_of(q, left[i], q->initial))
       left[n++] = left[i];
-  }
   return n;
 }
 

@@ -1,6 +1,7 @@
 /* terminal.c - decides soundness, liveness and reversibility. See terminal.h. */
 #include "net/terminal.h"
 
+#include "net/disabled.h"
 #include "net/final.h"
 
 #include <string.h>
@@ -11,15 +12,6 @@ static void list_all(const struct terminal *t, struct terminal_unseen *unseen, u
   unseen->n = (t->checks & when) != 0 ? t->model->net->n_transition_groups : 0;
   for (uint32_t i = 0; i < unseen->n; i++)
     unseen->group[i] = i;
-}
-
-static void remove_enabled(const struct terminal *t, struct terminal_unseen *unseen,
-                           const uint8_t *state) {
-  uint32_t n = 0;
-  for (uint32_t i = 0; i < unseen->n; i++)
-    if (!net_group_enabled(t->model, unseen->group[i], state))
-      unseen->group[n++] = unseen->group[i];
-  unseen->n = n;
 }
 
 /* Starts an SCC. A check that is not wanted counts as satisfied. */
@@ -42,7 +34,7 @@ void terminal_add(struct terminal *t, const uint8_t *state) {
   const struct net_model *m = t->model;
   t->has_final = t->has_final || final_is_reached(m->net, m->layout, state);
   t->has_initial = t->has_initial || memcmp(state, t->initial, m->layout->bytes) == 0;
-  remove_enabled(t, &t->here, state);
+  t->here.n = disabled_keep(t->model, t->here.group, t->here.n, state);
 }
 
 uint32_t terminal_judge(struct terminal *t) {
@@ -55,7 +47,7 @@ uint32_t terminal_judge(struct terminal *t) {
 }
 
 bool terminal_visit(struct terminal *t, const uint8_t *state) {
-  remove_enabled(t, &t->anywhere, state);
+  t->anywhere.n = disabled_keep(t->model, t->anywhere.group, t->anywhere.n, state);
   return t->anywhere.n > 0;
 }
 
