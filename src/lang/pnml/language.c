@@ -119,6 +119,20 @@ static void read_expressions(struct net_scope *scope, struct net_options *option
   options->measure = measure;
 }
 
+/* Opens the net with counters of `widened` bits, or with the widest that fit into a state. */
+static struct net_model *open_widest(const struct net *net, struct net_options options,
+                                     uint32_t widened, const char **why) {
+  for (; widened > options.counter_bits && widened > 8; widened /= 2) {
+    struct net_options wide = options;
+    wide.is_widened = true;
+    wide.counter_bits = widened;
+    struct net_model *model = net_open(net, &wide, why);
+    if (model != NULL)
+      return model;
+  }
+  return net_open(net, &options, why);
+}
+
 /* `is_revised` marks a net with labels that earlier releases ignored, which must get another
  * hash. `widened` is a larger width of the token counters, chosen after an overflow; it is
  * applied after hashing, so the model keeps its hash. */
@@ -143,9 +157,6 @@ static struct ts *pnml_open(struct arena *arena, struct diag *diag, const struct
   net_trim(net);
   net->hash =
       hash_of(source, expression, n, options.counter_bits + (coloured->is_revised ? 1 : 0));
-  options.is_widened = lang_options != NULL && lang_options->widened > 0;
-  if (options.is_widened)
-    options.counter_bits = lang_options->widened;
   struct net_scope scope;
   net_scope_open(&scope, net, diag);
   read_expressions(&scope, &options, expression, n);
@@ -153,7 +164,8 @@ static struct ts *pnml_open(struct arena *arena, struct diag *diag, const struct
       (lang_options != NULL && !claims_read(&scope, lang_options, net, &options)))
     return NULL;
   const char *why = NULL;
-  struct net_model *model = net_open(net, &options, &why);
+  struct net_model *model =
+      open_widest(net, options, lang_options == NULL ? 0 : lang_options->widened, &why);
   if (model == NULL)
     diag_error(diag, (struct span){source, 0, 0}, "%s", why);
   return model == NULL ? NULL : &model->ts;
