@@ -58,15 +58,12 @@ static inline uint64_t number_of_line(const struct bits_table *t, uint64_t hash)
   return t->lines - 1 - bits_scale(hash, t->lines);
 }
 
-static inline uint64_t *line_of(const struct bits_table *t, uint64_t hash) {
-  return t->word + number_of_line(t, hash) * BITS_LINE_WORDS;
-}
-
 /* Lines from t->allocated on have no memory yet, and count as empty. */
 static inline bool is_set(const struct bits_table *t, uint64_t hash) {
   if (__builtin_expect(number_of_line(t, hash) >= t->allocated, 0))
     return false;
-  uint64_t bits[BITS_LINE_WORDS], missing = 0, *line = line_of(t, hash);
+  uint64_t bits[BITS_LINE_WORDS], missing = 0;
+  const uint64_t *line = bits_read(t, number_of_line(t, hash));
   pattern(t->k, hash, bits);
   for (uint32_t i = 0; i < BITS_LINE_WORDS; i++)
     missing |= bits[i] & ~line[i];
@@ -76,7 +73,7 @@ static inline bool is_set(const struct bits_table *t, uint64_t hash) {
 /* Sets the bits of a new state, and updates the estimate of omitted states. */
 static inline void set(struct store *s, uint64_t hash) {
   struct bits_table *t = &s->table;
-  uint64_t bits[BITS_LINE_WORDS], *line = line_of(t, hash);
+  uint64_t bits[BITS_LINE_WORDS], *line = bits_write(t, number_of_line(t, hash));
   uint32_t before = bits_ones(line);
   bits_table_count(t, chance(s));
   pattern(t->k, hash, bits);
@@ -89,7 +86,7 @@ static inline void set(struct store *s, uint64_t hash) {
 
 static inline void prefetch(const struct bits_table *t, const uint64_t *hash, uint32_t n) {
   for (uint32_t r = 0; r < n; r++)
-    prefetch_write(line_of(t, bits_hash(t, hash[r])));
+    prefetch_write(t->word + number_of_line(t, bits_hash(t, hash[r])) * BITS_LINE_WORDS);
 }
 
 static void bitline_prefetch(const struct store_work *work, const uint64_t *hash, uint32_t n) {

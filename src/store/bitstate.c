@@ -34,7 +34,7 @@ static inline bool is_set(const struct bits_table *t, uint64_t hash) {
   uint64_t g = hash, step = bits_mixed(hash, 0) | 1;
   for (uint32_t i = 0; i < t->k; i++, g += step) {
     uint64_t bit = bits_scale(g, t->bits);
-    if ((t->word[bit / 64] >> bit % 64 & 1) == 0)
+    if ((bits_read(t, bit / BITS_LINE)[bit % BITS_LINE / 64] >> bit % 64 & 1) == 0)
       return false;
   }
   return true;
@@ -45,7 +45,8 @@ static inline void set(struct bits_table *t, uint64_t hash) {
   uint64_t g = hash, step = bits_mixed(hash, 0) | 1;
   bits_table_count(t, chance(t));
   for (uint32_t i = 0; i < t->k; i++, g += step) {
-    uint64_t bit = bits_scale(g, t->bits), *word = &t->word[bit / 64];
+    uint64_t bit = bits_scale(g, t->bits);
+    uint64_t *word = &bits_write(t, bit / BITS_LINE)[bit % BITS_LINE / 64];
     t->ones += ~*word >> bit % 64 & 1;
     *word |= UINT64_C(1) << bit % 64;
   }

@@ -3,6 +3,11 @@
  * The estimate of omissions uses the table's actual fill, not the formula for a randomly filled
  * table. Each kind computes the probability p that a new state looks visited, and each stored
  * state then accounts for p / (1 - p) expected omissions (src/search/forget/PROOFS.md).
+ *
+ * The system clears a page when it is first used, and a few thousand states touch every huge
+ * page of a table. So a large table begins *sparse*: the lines in use are kept side by side
+ * elsewhere, until they would fill a fixed part of it. The bits, and so the results, are the
+ * same.
  */
 #ifndef CAIRN_STORE_BITS_TABLE_H
 #define CAIRN_STORE_BITS_TABLE_H
@@ -16,12 +21,20 @@
 
 enum { BITS_LINE = 512, BITS_LINE_WORDS = BITS_LINE / 64 };
 
+struct bits_sparse {
+  uint64_t *word;   /* the lines in use; NULL once the table itself has them */
+  uint64_t *number; /* by place among those: the line's number in the table */
+  uint32_t *index;  /* open addressing by line number: 1 + its place, or 0 */
+  uint32_t n, capacity;
+};
+
 /* The first member of the `struct store` of both kinds. */
 struct bits_table {
   struct store_work work; /* shared by all workers */
   struct budget *budget;
   size_t store_bytes; /* size of the enclosing store */
   uint64_t *word;
+  struct bits_sparse sparse;
   uint64_t bits, lines; /* size of the whole table, in bits and in cache lines */
   uint64_t allocated;   /* lines allocated so far; the rest are allocated on demand */
   size_t bytes;         /* the size of the allocated lines */
@@ -53,6 +66,18 @@ void bits_usage(const struct bits_table *, double chance, struct store_usage *);
 /* Loading gives the table its saved size. */
 void bits_table_save(const struct bits_table *, struct sink *);
 bool bits_table_load(struct bits_table *, struct sink *);
+
+const uint64_t *bits_sparse_read(const struct bits_table *, uint64_t line);
+uint64_t *bits_sparse_write(struct bits_table *, uint64_t line);
+
+/* The words of an allocated line. They stay in place until the next bits_write(). */
+static inline const uint64_t *bits_read(const struct bits_table *t, uint64_t line) {
+  return t->sparse.word == NULL ? t->word + line * BITS_LINE_WORDS : bits_sparse_read(t, line);
+}
+
+static inline uint64_t *bits_write(struct bits_table *t, uint64_t line) {
+  return t->sparse.word == NULL ? t->word + line * BITS_LINE_WORDS : bits_sparse_write(t, line);
+}
 
 /* How many bits of a line are set. */
 static inline uint32_t bits_ones(const uint64_t *line) {
