@@ -41,6 +41,10 @@ struct explore {
   struct store_work *work;
   struct hash *hash;
   struct expand expand;
+  /* by row of `expand`: its hash, its number, and the store's answer */
+  uint64_t *row_hash, *id;
+  uint8_t *answer;
+  uint32_t n_rows;    /* their capacity */
   struct ts *product; /* the model with a claim, or NULL */
   uint8_t *row;       /* the state being expanded */
   uint64_t limit;     /* states that may be shown */
@@ -60,24 +64,42 @@ static bool out_of_memory(struct explore *e) {
   return loaded_fail(&e->loaded, EXIT_INCONCLUSIVE, "the memory budget was reached");
 }
 
-static uint64_t hash_of(const struct explore *e, const uint8_t *row, uint32_t length) {
-  return hash_finish(hash_raw(e->hash, row, length));
+static const size_t ROW_BYTES = 2 * sizeof(uint64_t) + 1; /* of `row_hash`, `id` and `answer` */
+
+static bool make_room(struct explore *e) {
+  const uint32_t n = e->expand.batch.capacity;
+  if (e->n_rows >= n)
+    return true;
+  uint64_t *block = budget_alloc(e->loaded.budget, BUDGET_OTHER, n * ROW_BYTES);
+  if (block == NULL)
+    return false;
+  budget_free(e->loaded.budget, BUDGET_OTHER, e->row_hash, e->n_rows * ROW_BYTES);
+  e->n_rows = n;
+  e->row_hash = block;
+  e->id = block + n;
+  e->answer = (uint8_t *)(e->id + n);
+  return true;
 }
 
-/* The id of row `i` of the successors, which is stored if it is new. */
-static bool id_of(struct explore *e, uint32_t i, uint64_t *id) {
+/* Sets e->id for the rows of e->expand, and stores those that are new. A failed event gets
+ * STORE_NONE. The store takes the rows between such events at once, so that their cache misses
+ * overlap. */
+static bool number_rows(struct explore *e) {
   const struct ts_batch *batch = &e->expand.batch;
-  uint64_t hash = hash_of(e, expand_row(&e->expand, i), batch->edge[i].length);
-  uint8_t answer;
-  /* The store takes a batch, so this makes a batch of row i alone. */
-  struct rows one = {.batch = *batch, .hash = &hash, .ref = id, .answer = &answer};
-  one.batch.edge += i;
-  one.batch.rows += i * batch->stride;
-  one.batch.n = one.batch.capacity = 1;
-  if (e->kind->put(e->work, &one, 0, 1) < 1)
+  if (!make_room(e))
     return out_of_memory(e);
-  if (answer == STORE_NEW)
-    e->n_found++;
+  struct rows rows = {.batch = *batch, .hash = e->row_hash, .ref = e->id, .answer = e->answer};
+  for (uint32_t from = 0, to = 0; from < batch->n; from = ++to) {
+    for (; to < batch->n && batch->edge[to].kind != TS_MODEL_ERROR; to++)
+      e->row_hash[to] =
+          hash_finish(hash_raw(e->hash, expand_row(&e->expand, to), batch->edge[to].length));
+    if (from < to && e->kind->put(e->work, &rows, from, to) < to)
+      return out_of_memory(e);
+    for (uint32_t i = from; i < to; i++)
+      e->n_found += e->answer[i] == STORE_NEW;
+    if (to < batch->n)
+      e->id[to] = STORE_NONE;
+  }
   return true;
 }
 
@@ -115,16 +137,19 @@ static bool put_initial(struct explore *e, uint32_t which, uint64_t *id) {
   batch->n = 1;
   batch->edge[0] = (struct ts_edge){
       .length = ts_code(e->graph.ts)->initial(e->graph.ts, which, batch->rows)};
-  return id_of(e, 0, id);
+  if (!number_rows(e))
+    return false;
+  *id = e->id[0];
+  return true;
 }
 
-/* Loads state `id` into e->row, and its successors into e->expand. */
+/* Loads state `id` into e->row, its successors into e->expand, and their numbers into e->id. */
 static bool expand_id(struct explore *e, uint64_t id, uint32_t *length) {
   *length = e->kind->get(e->work, id, e->row);
   const bool is_expanded = expand_state(&e->expand, e->row, *length);
   if (clock_stop_requested())
     return loaded_fail(&e->loaded, EXIT_INCONCLUSIVE, "interrupted");
-  return is_expanded || out_of_memory(e);
+  return is_expanded ? number_rows(e) : out_of_memory(e);
 }
 
 static bool shows_all(const struct explore *e) {
@@ -137,17 +162,14 @@ static bool is_shown(const struct explore *e, uint64_t id) {
 
 /* Numbers the successors of a state. With `counts`, also counts its edges that are written. */
 static bool find_next(struct explore *e, uint64_t from, bool counts) {
-  uint64_t id;
   uint32_t length;
   if (!expand_id(e, from, &length))
     return false;
   for (uint32_t i = 0; i < e->expand.batch.n; i++) {
     const bool fails = e->expand.batch.edge[i].kind == TS_MODEL_ERROR;
-    if (!fails && !id_of(e, i, &id))
-      return false;
     if (counts && fails)
       e->graph.n_failed++;
-    if (counts && (fails || shows_all(e) || is_shown(e, id)))
+    if (counts && (fails || shows_all(e) || is_shown(e, e->id[i])))
       e->graph.n_edges++;
   }
   return true;
@@ -186,15 +208,13 @@ static bool find_states(struct explore *e) {
 /* Extends the neighbourhood over the edges of `from`, in either direction: a state next to one
  * at `distance` gets distance + 1. */
 static bool extend_distances(struct explore *e, uint64_t from, uint32_t distance) {
-  uint64_t id;
   uint32_t length;
   if (!expand_id(e, from, &length))
     return false;
   for (uint32_t i = 0; i < e->expand.batch.n; i++) {
     if (e->expand.batch.edge[i].kind == TS_MODEL_ERROR)
       continue;
-    if (!id_of(e, i, &id))
-      return false;
+    const uint64_t id = e->id[i];
     if (e->distance[from] == distance && e->distance[id] > distance)
       e->distance[id] = distance + 1;
     else if (e->distance[id] == distance && e->distance[from] > distance)
@@ -254,10 +274,11 @@ static bool follow(struct explore *e, struct ts_event event, uint64_t *id) {
     return false;
   for (uint32_t i = 0; i < e->expand.batch.n; i++) {
     const struct ts_edge *edge = &e->expand.batch.edge[i];
-    if (edge->event.action == event.action && edge->event.choice == event.choice)
-      return edge->kind == TS_MODEL_ERROR || id_of(e, i, id);
+    if (edge->event.action == event.action && edge->event.choice == event.choice &&
+        edge->kind != TS_MODEL_ERROR)
+      *id = e->id[i];
   }
-  return true; /* not reached: the trail was replayed, so the event is enabled */
+  return true;
 }
 
 /* Searches for a run that the claim accepts, and marks its edges to be drawn in red. */
@@ -286,16 +307,12 @@ static bool mark_run(struct explore *e) {
  * edge leaves the part that is shown. */
 static bool write_state(struct explore *e, const struct graph_format *format, uint64_t from) {
   const struct state_graph *g = &e->graph;
-  uint64_t id;
   uint32_t length;
   bool is_truncated = false;
   if (!expand_id(e, from, &length))
     return false;
-  for (uint32_t i = 0; i < e->expand.batch.n && !is_truncated && !shows_all(e); i++) {
-    if (e->expand.batch.edge[i].kind != TS_MODEL_ERROR && !id_of(e, i, &id))
-      return false;
-    is_truncated = e->expand.batch.edge[i].kind != TS_MODEL_ERROR && !is_shown(e, id);
-  }
+  for (uint32_t i = 0; i < e->expand.batch.n; i++)
+    is_truncated |= e->expand.batch.edge[i].kind != TS_MODEL_ERROR && !is_shown(e, e->id[i]);
   const bool stuck = e->expand.batch.n == 0 && !ts_is_valid_end(g->ts, e->row, length);
   format->state(g, from, e->row, length,
                 stuck          ? GRAPH_DEADLOCK
@@ -303,11 +320,8 @@ static bool write_state(struct explore *e, const struct graph_format *format, ui
                                : GRAPH_PLAIN);
   for (uint32_t i = 0; i < e->expand.batch.n; i++) {
     const struct ts_edge *edge = &e->expand.batch.edge[i];
-    id = STORE_NONE;
-    if (edge->kind != TS_MODEL_ERROR && !id_of(e, i, &id))
-      return false;
-    if (edge->kind == TS_MODEL_ERROR || is_shown(e, id))
-      format->edge(g, from, e->row, length, edge, id);
+    if (edge->kind == TS_MODEL_ERROR || is_shown(e, e->id[i]))
+      format->edge(g, from, e->row, length, edge, e->id[i]);
   }
   return true;
 }
@@ -384,6 +398,7 @@ static void close_parts(struct explore *e) {
     hash_close(e->hash);
   if (e->distance != NULL)
     budget_free(budget, BUDGET_OTHER, e->distance, e->n_measured * sizeof *e->distance);
+  budget_free(budget, BUDGET_OTHER, e->row_hash, e->n_rows * ROW_BYTES);
   if (e->row != NULL)
     budget_free(budget, BUDGET_OTHER, e->row, ts_stride(e->graph.ts->shape) + 8u);
   if (e->inside.budget != NULL)

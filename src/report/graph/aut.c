@@ -7,6 +7,8 @@
 #include "report/graph/graph.h"
 #include "report/trail/steps.h"
 
+#include <string.h>
+
 static uint64_t failed_state(const struct state_graph *g) {
   return g->n_states;
 }
@@ -34,10 +36,18 @@ static void aut_state(const struct state_graph *g, uint64_t number, const uint8_
   (void)g, (void)number, (void)state, (void)length, (void)kind; /* AUT has only edges */
 }
 
+/* Returns the end of the digits. fprintf() would take a third of the time for a graph. */
+static char *put_number(char *at, uint64_t number) {
+  if (number >= 10)
+    at = put_number(at, number / 10);
+  *at = (char)('0' + number % 10);
+  return at + 1;
+}
+
 /* Writes an edge, labelled with the processes and statements of its event. */
 static void aut_edge(const struct state_graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
-  char label[1200];
+  char label[1200], line[sizeof label + 64], *end = line;
   const struct steps_label_options how = {
       .inside = g->inside, .length = length, .statements = false};
   const struct ts_shape *shape = g->ts->shape;
@@ -45,14 +55,15 @@ static void aut_edge(const struct state_graph *g, uint64_t from, const uint8_t *
     snprintf(label, sizeof label, "%s", ts_notes(shape)->label[edge->event.action]);
   else
     steps_label(g->ts, &how, before, edge->event, label, sizeof label);
+  const bool failed = edge->kind == TS_MODEL_ERROR;
+  end = put_number(stpcpy(end, "("), from);
+  end = stpcpy(end, failed ? ", \"model error: " : ", \"");
   /* Labels are quoted and have no escapes. */
-  for (char *c = label; *c != '\0'; c++)
-    if (*c == '"' || (unsigned char)*c < 32 || *c == 127)
-      *c = *c == '"' ? '\'' : '?';
-  bool failed = edge->kind == TS_MODEL_ERROR;
-  fprintf(g->out, "(%llu, \"%s%s\", %llu)\n", (unsigned long long)from,
-          failed ? "model error: " : "", label,
-          (unsigned long long)(failed ? failed_state(g) : to));
+  for (const char *c = label; *c != '\0'; c++)
+    *end++ = *c == '"' ? '\'' : (unsigned char)*c < 32 || *c == 127 ? '?' : *c;
+  end = put_number(stpcpy(end, "\", "), failed ? failed_state(g) : to);
+  end = stpcpy(end, ")\n");
+  fwrite(line, 1, (size_t)(end - line), g->out);
 }
 
 static void aut_end(const struct state_graph *g) {

@@ -117,13 +117,23 @@ const char *steps_fault_kind(const struct ts_fault *fault, const struct ts_edge 
   return fault->is_trace ? "trace" : "assertion";
 }
 
+/* Appends as much as fits. A graph has a label on every edge, and snprintf() is slow. */
+static void append(char *text, size_t size, const char *part) {
+  const size_t used = strlen(text), n = strnlen(part, size - 1 - used);
+  memcpy(text + used, part, n);
+  text[used + n] = '\0';
+}
+
 void steps_mover_text(const struct ts_shape *shape, const struct ts_mover *m,
                       const char *statement, char *text, size_t size) {
-  if (!has_statements(shape) && m->from != NULL && m->to != NULL)
-    snprintf(text, size, "%s -> %s%s%s", m->from, m->to, *statement == '\0' ? "" : "  ",
-             statement);
-  else
-    snprintf(text, size, "%s", statement);
+  *text = '\0';
+  if (!has_statements(shape) && m->from != NULL && m->to != NULL) {
+    append(text, size, m->from);
+    append(text, size, " -> ");
+    append(text, size, m->to);
+    append(text, size, *statement == '\0' ? "" : "  ");
+  }
+  append(text, size, statement);
 }
 
 /* The actions come from a trace of the event (`inside`), else from the model, else the event is
@@ -155,17 +165,18 @@ static void label_action(const struct ts_shape *shape, const struct ts_action *a
                          const struct steps_label_options *how, char *text, size_t size) {
   for (uint32_t m = 0; m < action->n_movers; m++) {
     const struct ts_mover *mover = &action->mover[m];
-    const size_t used = strlen(text);
-    char one[600];
-    if (used + 1 >= size)
-      return;
+    const char *name = steps_mover(shape, mover);
     const char *statement = steps_statement_in(shape, how->edge, mover);
+    char one[600];
+    *one = '\0';
     if (how->statements && *statement != '\0')
-      snprintf(one, sizeof one, "%s", statement);
+      append(one, sizeof one, statement);
     else
       steps_mover_text(shape, mover, statement, one, sizeof one);
-    snprintf(text + used, size - used, "%s%s%s%s", used > 0 ? " | " : "",
-             steps_mover(shape, mover), *steps_mover(shape, mover) != '\0' ? ": " : "", one);
+    append(text, size, *text != '\0' ? " | " : "");
+    append(text, size, name);
+    append(text, size, *name != '\0' ? ": " : "");
+    append(text, size, one);
   }
 }
 
