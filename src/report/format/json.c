@@ -23,8 +23,22 @@ static void new_line(struct json *json) {
   fprintf(json->file, "\n%*s", (int)(2 * json->depth), "");
 }
 
+/* The length of the leading ASCII that needs no escape. */
+static size_t plain_length(const unsigned char *text) {
+  size_t n = 0;
+  while (text[n] >= 0x20 && text[n] < 0x7F && text[n] != '"' && text[n] != '\\')
+    n++;
+  return n;
+}
+
 static void write_escaped(FILE *file, const char *value) {
   for (const unsigned char *c = (const unsigned char *)value; *c != '\0';) {
+    const size_t plain = plain_length(c);
+    if (plain > 0) {
+      fwrite(c, 1, plain, file);
+      c += plain;
+      continue;
+    }
     uint32_t length = utf8_length(c);
     if (length == 0) {
       fputs("\\ufffd", file);

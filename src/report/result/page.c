@@ -22,11 +22,12 @@ static const unsigned char style_bytes[] = {
 
 /* Escapes "<", so that nothing in the data can end the script element. */
 static void put_escaped(const char *text, size_t size, FILE *out) {
-  for (size_t i = 0; i < size; i++)
-    if (text[i] == '<')
-      fputs("\\u003c", out);
-    else
-      fputc(text[i], out);
+  const char *const end = text + size;
+  for (const char *at; (at = memchr(text, '<', (size_t)(end - text))) != NULL; text = at + 1) {
+    fwrite(text, 1, (size_t)(at - text), out);
+    fputs("\\u003c", out);
+  }
+  fwrite(text, 1, (size_t)(end - text), out);
 }
 
 /* Writes the model's text as an array of lines, or null if it is missing or too long. */
@@ -116,7 +117,7 @@ static void write_data(const struct page *page, struct arena *arena, FILE *out) 
   const struct source *source = page->source;
   struct json json;
   json_begin(&json, out);
-  json_open_object(&json, NULL, false);
+  json_open_object(&json, NULL, true); /* indentation would take a third of the page */
   json_put_string(&json, "file", source == NULL ? NULL : source->name);
   write_source(&json, source);
   outcome_write_run(run, &json, "run");
