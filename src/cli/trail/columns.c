@@ -332,6 +332,12 @@ static void put_repeats(struct columns *c, const struct repeats *r) {
   }
 }
 
+/* True if the values have the same text, as far as that is known without formatting them. */
+static bool is_alike(const struct value *a, const struct value *b) {
+  return a->variable == b->variable && a->number == b->number && a->channel == NULL &&
+         ts_notes(a->shape)->printer == NULL;
+}
+
 /* Writes the values of the items that exist and have these indices. False if there are none.
  * The only process of its type gets no brackets. */
 static bool put_items(struct columns *c, const struct column *column,
@@ -339,6 +345,7 @@ static bool put_items(struct columns *c, const struct column *column,
   const struct item *first = NULL, *last = NULL;
   const uint32_t depth = column->items.at->omitted.n;
   struct repeats repeats = {0};
+  struct value repeated = {0};
   put_times(c, "[", depth);
   for (const struct item *it = column->items.at; it < column->items.at + column->items.n;
        it++) {
@@ -347,11 +354,17 @@ static bool put_items(struct columns *c, const struct column *column,
         !value_read_at(c->loaded->ts->shape, it->at, state, &value) ||
         (column->has_handles && value.channel != NULL))
       continue;
-    const struct value_text text = text_of(value, depth > column->has_processes, c->is_brief);
     uint32_t same = 0;
     while (last != NULL && same + 1 < depth && it->omitted.at[same] == last->omitted.at[same])
       same++;
     const uint32_t n_ended = depth > 0 ? depth - 1 - same : 0;
+    if (last != NULL && n_ended == 0 && is_alike(&value, &repeated)) {
+      repeats.n++;
+      last = it;
+      continue;
+    }
+    const struct value_text text = text_of(value, depth > column->has_processes, c->is_brief);
+    repeated = value;
     if (last != NULL && (n_ended > 0 || strcmp(text.at, repeats.text.at) != 0)) {
       put_repeats(c, &repeats);
       put_times(c, "]", n_ended);
