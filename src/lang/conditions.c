@@ -349,6 +349,17 @@ struct conditions_window conditions_window(const struct ir_expr *e) {
   return (struct conditions_window){MIN_OF(low, r.high - (WINDOW - 1)), WINDOW, true};
 }
 
+/* The claims of all values have the same automaton, so this copies the last one. */
+static void add_next_value(struct arena *arena, uint32_t atom, struct language_claims *out) {
+  struct claim claim = out->at[out->n - 1];
+  struct claim_condition *own = ARENA_NEW(arena, struct claim_condition);
+  *own = *claim.condition;
+  own->number++;
+  claim.condition = own;
+  claim.first_atom = atom;
+  *ARENA_PUSH(arena, out) = claim;
+}
+
 /* The text is read anew for each use, since passes change expressions in place. */
 bool conditions_add_values(const struct language *language, struct ir_model *m,
                            struct diag *diag, const char *text, uint32_t subject,
@@ -369,8 +380,11 @@ bool conditions_add_values(const struct language *language, struct ir_model *m,
                         constant(m, w.low + (WINDOW - 1))));
     else
       e = binary(m, IR_NE, e, conditions_read(language, m, diag, source));
-    add_atom(m, ir_add_atom(m, text, (struct span){source, 0, source->length}, e),
-             (struct claim){0}, (struct claim_condition){text, subject, k}, out);
+    const uint32_t atom = ir_add_atom(m, text, (struct span){source, 0, source->length}, e);
+    if (k == 0)
+      add_atom(m, atom, (struct claim){0}, (struct claim_condition){text, subject, 0}, out);
+    else
+      add_next_value(m->arena, atom, out);
   }
   return true;
 }

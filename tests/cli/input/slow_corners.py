@@ -112,6 +112,15 @@ def check_equal_elements_in_a_table_are_formatted_once(t):
 
 
 @large
+def check_the_values_of_an_expression_share_one_automaton(t):
+    def cost(*options):
+        return instructions(t, "check", "m.pml", "--plan", "none", "--compiler", "none", "--quiet", *options)
+    t.file("m.pml", "byte n; active proctype P() { n = 1 }\n")
+    per_value = (cost("--values", "n") - cost()) / 256
+    assert per_value < 200000, per_value
+
+
+@large
 def check_an_edge_of_a_graph_is_cheap(t):
     def cost(n):
         t.file("m.pml", GRID.replace("a++", f"a = (a + 1) % {n}"))
