@@ -123,6 +123,10 @@ static bool needs_trace(const struct movers *m, uint32_t action) {
   return m->trace.at != NULL && (a->n_movers != 1 || a->mover->may_meet);
 }
 
+bool movers_are_known(const struct movers *m, uint32_t action) {
+  return !needs_trace(m, action) && !lists_steps(m->ts);
+}
+
 void movers_of_event(struct movers *m, const uint8_t *state, uint32_t length,
                      struct ts_event event, movers_visit *visit, void *context) {
   const struct ts_code *code = ts_code(m->ts);
@@ -165,7 +169,7 @@ bool movers_of_state(struct movers *m, const uint8_t *state, uint32_t length,
     }
     const uint32_t action = events.cursor.action;
     if (events.status == TS_MORE && batch.n > 0 && edge[batch.n - 1].event.action == action &&
-        !needs_trace(m, action) && !lists_steps(m->ts))
+        movers_are_known(m, action))
       ts_events_skip_outcomes(&events);
     const bool polls_next = (n_batches + 1) % BATCHES_PER_POLL == 0;
     if (events.status == TS_MORE && polls_next && m->tick != NULL && m->tick(m->context))

@@ -36,6 +36,8 @@ void movers_of_event(struct movers *, const uint8_t *state, uint32_t length, str
                      movers_visit *, void *context);
 /* Likewise for a single step. */
 void movers_of_action(const struct movers *, uint32_t action, movers_visit *, void *context);
+/* True if those are all the movers of each event that begins with this action. */
+bool movers_are_known(const struct movers *, uint32_t action);
 /* Visits the movers of all events of the state. False if that was cut short. */
 bool movers_of_state(struct movers *, const uint8_t *state, uint32_t length, movers_visit *,
                      void *context);

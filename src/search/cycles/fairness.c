@@ -132,6 +132,18 @@ uint64_t fair_disabled(struct fair *f, uint64_t i, const uint8_t *row, uint32_t 
   return all_conditions(f) & ~f->cached_enabled;
 }
 
+bool fair_disabled_among(struct fair *f, const struct ts_edge *edge, uint32_t n,
+                         uint64_t *disabled) {
+  movers_visit *visit = begin_visit(f);
+  for (uint32_t i = 0; i < n; i++) {
+    if (!movers_are_known(f->movers, edge[i].event.action))
+      return false;
+    movers_of_action(f->movers, edge[i].event.action, visit, f);
+  }
+  *disabled = all_conditions(f) & ~f->enabled[0];
+  return true;
+}
+
 /* The goals that an event meets: its marks, the conditions that it takes, the weak ones that
  * are disabled, and the pairs that its state responds to. */
 static uint64_t goals_of(void *context, uint32_t word, uint64_t i, const uint8_t *row,

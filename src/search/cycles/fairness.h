@@ -47,6 +47,9 @@ struct fair_event fair_event(struct fair *, const uint8_t *row, uint32_t length,
                              struct ts_event);
 /* The conditions that are disabled in a state, which is cached under the number i. */
 uint64_t fair_disabled(struct fair *, uint64_t i, const uint8_t *row, uint32_t length);
+/* Sets *disabled likewise, given all n events of a state. False if one of them would have to be
+ * fired again to learn who moves. */
+bool fair_disabled_among(struct fair *, const struct ts_edge *, uint32_t n, uint64_t *disabled);
 /* Returns `goals` plus the conditions that are disabled in one of the region's states
  * [from, to), or taken by their events within the region. Returns early when it has all goals
  * or the region is stopped. */

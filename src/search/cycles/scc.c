@@ -14,9 +14,10 @@
  * its events have been fired.
  *
  * With fairness, a root also accumulates the conditions that are taken or disabled in its
- * component (fairness.h). That costs a second expansion, so it starts only when the component
- * has all marks: its states are surveyed then, and from there on each event adds those that it
- * takes. A component with all goals has a weakly fair cycle. Whether it has a strongly fair
+ * component (fairness.h). Once a state is *surveyed*, those that it disables are known, and each
+ * of its events adds those that it takes. Most states are surveyed from the events that the
+ * search fires in them. If these do not tell, as under partial order reduction, that takes a
+ * second expansion, which waits until the component has all marks. A component with all goals has a weakly fair cycle. Whether it has a strongly fair
  * one, or one that meets the claim's pairs, is decided when it is complete, and whenever the
  * number of states has doubled. At each doubling, the components with all marks are also probed
  * (round_robin.h).
@@ -31,6 +32,8 @@
 #include "search/migration/migration.h"
 #include "search/polling.h"
 #include "store/arrays/save.h"
+#include "ts/product/claim_sccs.h"
+#include "ts/product/product.h"
 
 #include "base/array.h"
 #include "base/bits.h"
@@ -45,9 +48,9 @@ enum {
   PROBE_EVENTS = 256 /* the length of the shortest probe */
 };
 
-/* A root's component has no cycle yet, has one, or has also been surveyed for fairness. Stored
- * in checkpoints; format 14 has only the first two. */
-enum root_stage { ROOT_TRIVIAL, ROOT_CYCLIC, ROOT_SURVEYED };
+/* A root's component has no cycle yet, has one, or has one and is surveyed; or it is surveyed
+ * without a cycle. Stored in checkpoints. */
+enum root_stage { ROOT_TRIVIAL, ROOT_CYCLIC, ROOT_SURVEYED, ROOT_TRIVIAL_SURVEYED };
 
 struct root {
   uint64_t number; /* the state's number */
@@ -71,6 +74,7 @@ struct scc {
   uint64_t n_roots, roots_capacity;
   struct fair *fair; /* NULL without fairness and pairs */
   bool is_early;     /* fairness is checked before a component is complete */
+  bool is_unfired;   /* no event of the top state has been fired */
   struct region region;
   uint64_t base; /* the number of the region's first state */
 };
@@ -98,18 +102,23 @@ static bool grow(struct scc *d) {
   return d->live.n + 1 < DEAD;
 }
 
+static bool is_surveyed(const struct root *root) {
+  return root->stage == ROOT_SURVEYED || root->stage == ROOT_TRIVIAL_SURVEYED;
+}
+
 /* The goals of an event of the top state. */
 static uint64_t goals_of(const struct scc *d, const struct open *top, struct ts_event event) {
   if (top->row == NULL)
     return 0;
   const uint64_t marks = ts_code(d->ts)->marks(d->ts, top->row, top->length, event);
-  if (d->root[d->n_roots - 1].stage != ROOT_SURVEYED)
+  if (!is_surveyed(&d->root[d->n_roots - 1]))
     return marks;
   return marks | fair_event(d->fair, top->row, top->length, event).taken;
 }
 
 static bool has_cycle_with(const struct root *root, uint64_t goals) {
-  return root->stage != ROOT_TRIVIAL && (root->goals & goals) == goals;
+  return (root->stage == ROOT_CYCLIC || root->stage == ROOT_SURVEYED) &&
+         (root->goals & goals) == goals;
 }
 
 /* A state's position among the live ones, or DEAD. */
@@ -195,7 +204,7 @@ static bool note_cycle(struct scc *d, const struct fair_cycle *cycle) {
 static uint64_t survey(struct scc *d, const struct root *first, uint64_t goals) {
   set_region(d, first->number, d->live.n + 1);
   for (const struct root *root = first; root < d->root + d->n_roots; root++)
-    if (root->stage != ROOT_SURVEYED && !d->region.stopped)
+    if (!is_surveyed(root) && !d->region.stopped)
       goals = fair_collect(d->fair, &d->region, root->number - d->base,
                            end_of(d, root) - d->base, goals);
   return goals;
@@ -287,6 +296,22 @@ static bool entered(void *context, const struct open *top, const struct rows *ro
   d->path.at[d->path.n++] = d->live.n;
   d->root[d->n_roots++] = (struct root){.number = d->live.n, .enter = enter};
   d->worker->search->store_kind->set_bits(d->worker->store, rows->ref[i], d->live.n);
+  d->is_unfired = true;
+  return true;
+}
+
+/* Surveys the top state if these are all its events, and it may be on an accepting cycle. */
+static bool fired(void *context, const struct open *open, uint32_t from, bool more) {
+  struct scc *d = context;
+  const struct ts_batch *batch = &open->into->batch;
+  const bool has_all = d->is_unfired && !more && d->worker->reducer.outcome < POR_REDUCED;
+  d->is_unfired = false;
+  if (!has_all || d->ts->shape->claim_scc[ts_product_state(open->row)].marks == CLAIM_SCC_NONE)
+    return true;
+  struct root *root = &d->root[d->n_roots - 1];
+  assert(root->stage == ROOT_TRIVIAL && root->number == d->live.n);
+  if (fair_disabled_among(d->fair, batch->edge + from, batch->n - from, &root->goals))
+    root->stage = ROOT_TRIVIAL_SURVEYED;
   return true;
 }
 
@@ -298,13 +323,17 @@ static bool join(struct scc *d, const struct open *top, const struct rows *rows,
     return true;
   uint64_t goals = goals_of(d, top, rows->batch.edge[i].event);
   struct root *root = &d->root[d->n_roots - 1];
-  for (; root->number > number; root--)
+  bool are_surveyed = true;
+  for (; root->number > number; root--) {
     goals |= root->goals | root->enter;
+    are_surveyed &= is_surveyed(root);
+  }
+  are_surveyed &= is_surveyed(root);
   const bool had = has_cycle_with(root, d->goals);
   goals |= root->goals;
-  const bool surveys = d->is_early && (goals & d->marks) == d->marks;
+  const bool surveys = !are_surveyed && d->is_early && (goals & d->marks) == d->marks;
   root->goals = surveys ? survey(d, root, goals) : goals;
-  root->stage = surveys ? ROOT_SURVEYED : ROOT_CYCLIC;
+  root->stage = surveys || are_surveyed ? ROOT_SURVEYED : ROOT_CYCLIC;
   d->n_roots = (uint64_t)(root - d->root) + 1;
   if (had || !has_cycle_with(root, d->goals))
     return true;
@@ -349,6 +378,7 @@ static void close_scc(struct worker *w) {
   array_free(budget, BUDGET_OPEN, d->path.at, d->path.capacity * sizeof *d->path.at);
   array_free(budget, BUDGET_OPEN, d->live.at, d->live.capacity * sizeof *d->live.at);
   array_free(budget, BUDGET_OPEN, d->root, d->roots_capacity * sizeof *d->root);
+  watches_remove(&w->watches, d);
   fair_close(d->fair);
   region_close(&d->region);
   budget_free(budget, BUDGET_OTHER, d, sizeof *d);
@@ -379,6 +409,8 @@ static bool open_scc(struct worker *w) {
   d->goals = fair_goals(d->fair);
   /* keep_going counts one error per complete component */
   d->is_early = !s->options->keep_going;
+  if (d->is_early && fair_conditions(s) > 0 && s->shape->claim_scc != NULL)
+    watches_add(&w->watches, (struct watch){.events = WATCH_FIRED, .context = d, .fired = fired});
   return true;
 }
 
