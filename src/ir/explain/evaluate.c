@@ -49,6 +49,8 @@ static struct interpreter *open_reader(struct reader *r, const struct evaluation
                        .old = {.read = read_old, .is_at_least = is_at_least},
                        .in = {.m = m, .path = &r->path, .old = e->old != NULL ? &r->old : NULL},
                        .e = e};
+  r->in.timeout = e->timeout.value != 0;
+  r->in.knows_timeout = e->timeout.known;
   if (e->instance != NULL)
     r->in.self =
         &m->process[m->in_slot[e->self] + (e->instance - e->model->slot[e->self].instance)];

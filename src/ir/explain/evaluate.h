@@ -19,6 +19,7 @@ struct evaluation {
   const bool *is_unknown;             /* by slot: the state does not hold its value; or NULL */
   const struct ir_instance *instance; /* the evaluating instance; NULL if there is none */
   uint32_t self;                      /* its process number */
+  struct ir_value timeout;            /* as the current statement sees it */
   struct ts_reads *reads;             /* collects the variables that are read; or NULL */
   enum ts_lack *lack;                 /* set by reason_no_channel(); or NULL */
 };

@@ -10,6 +10,7 @@
 #include "ir/explain/execute.h"
 
 #include "ir/explain/marks.h"
+#include "ir/model/static_value.h"
 #include "ir/step/interpreter.h"
 
 #include <string.h>
@@ -414,8 +415,33 @@ static void check_move(struct machine *m, const struct ir_move *move) {
   }
 }
 
+static void set_timeout(struct machine *m, struct ir_value timeout) {
+  m->e.timeout = timeout;
+  m->in.timeout = timeout.value != 0;
+  m->in.knows_timeout = timeout.known;
+}
+
+/* True if the next action receives the rendezvous of the last one, or continues its d_step. */
+static bool is_same_transition(const struct ir_action *last, const struct ir_action *next) {
+  const struct ir_move *a = last->move;
+  return last->n_moves > 0 && next->n_moves > 0 &&
+         (a->number != next->move->number ||
+          ((a->process->location[a->edge->to].flags & IR_IN_DSTEP) &&
+           !(a->edge->flags & IR_ENDS)));
+}
+
+/* Only the first transition of an atomic sequence can see `timeout` true. */
+static void update_timeout(struct machine *m, const struct ir_action *next) {
+  if (m->step == 0)
+    set_timeout(m, evaluate(&m->e, &(struct ir_expr){.kind = IR_STUCK}));
+  else if (!is_same_transition(m->action, next))
+    set_timeout(m, value_known(0));
+}
+
 /* A fault that rests on a guess may not have happened. */
 static void run_action(struct machine *m, uint32_t action) {
+  if (m->in.m->stepper.has_timeout)
+    update_timeout(m, &m->in.m->actions->at[action]);
   m->action = &m->in.m->actions->at[action];
   for (uint32_t k = 0; k < m->action->n_moves; k++)
     check_move(m, &m->action->move[k]);

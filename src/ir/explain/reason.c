@@ -100,6 +100,8 @@ static bool is_named(const struct ir_expr *x) {
   case IR_PC_VALUE:
   case IR_ENABLED:
   case IR_PRIORITY:
+  case IR_TIMEOUT:
+  case IR_STUCK:
     return true;
   default:
     return x->term != IR_NO_TERM;

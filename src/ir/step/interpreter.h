@@ -110,8 +110,8 @@ struct interpreter {
   bool is_discarding;
   bool has_failed;
   const struct ir_expr *failing; /* the innermost expression that has failed, or NULL */
-  bool timeout;
-  bool has_guessed;     /* it has read `timeout` or embedded C, which the cells do not show */
+  bool timeout, knows_timeout;
+  bool has_guessed;     /* it has read embedded C, or a `timeout` that it does not know */
   bool has_hidden_data; /* hidden variables may not be 0 */
   bool is_summing;      /* within step_long_sum(), whose stack is too large to nest */
   bool is_probing;      /* it only tests whether processes can move */

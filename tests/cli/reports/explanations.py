@@ -271,6 +271,16 @@ def check_the_values_follow_the_error(t):
             "      1 of 2 steps shown\n") in t.run("trail", "--messages", *names).stdout
 
 
+def check_the_values_of_an_assertion_with_timeout(t):
+    for body, where in [("assert(timeout || x == 0)", "timeout = 0, x = 3"),
+                        ("atomic { timeout; assert(timeout || x == 0) }", "timeout = 0, x = 3"),
+                        ("d_step { timeout; x++; assert(!timeout || x == 0) }", "timeout = 1, x = 4"),
+                        ("d_step { timeout; x = timeout }; assert(x == 0)", "x = 1"),
+                        ("assert(x == 3 && timeout)", "timeout = 0")]:
+        out = t.run("check", t.file("m.pml", f"byte x = 3; init {{ {body} }}"), status=1).stdout
+        assert re.search(f"^ +where {where}$", out, re.M), out
+
+
 def check_wrong_filters(t):
     names = trail_of(t, TALK)
     t.error("trail", "--process", "w", *names, says="unknown process 'w'; choose from :init:, Other, W")
