@@ -130,10 +130,12 @@ static struct walk walk_formula(struct arena *arena, const struct ltl_node *form
   return w;
 }
 
+static const char *text_of(struct arena *arena, const struct ltl_node *f) {
+  return f->text != NULL ? f->text : source_squeeze(arena, f->span, TEXT_WIDTH);
+}
+
 static const char *finding_of(struct arena *arena, const struct condition *c) {
-  const char *text = source_bare(arena, c->node->text != NULL
-                                            ? c->node->text
-                                            : source_squeeze(arena, c->node->span, TEXT_WIDTH));
+  const char *text = source_bare(arena, text_of(arena, c->node));
   if (c->is_premise)
     return arena_printf(arena,
                         c->value ? "the premise '%s' is never true"
@@ -280,18 +282,6 @@ static void add_atom(struct ir_model *m, uint32_t atom, struct claim of,
   add_formula(m->arena, &at, claim_for(m->arena, &of, own), out);
 }
 
-static void add_conjuncts(struct ir_model *m, struct ir_expr *e, uint32_t subject,
-                          struct language_claims *out) {
-  if (e->kind == IR_AND) {
-    add_conjuncts(m, e->a, subject, out);
-    add_conjuncts(m, e->b, subject, out);
-    return;
-  }
-  const char *text = source_bare(m->arena, ir_expr_shown(m->arena, m, e, TEXT_WIDTH));
-  add_atom(m, ir_add_atom(m, text, e->span, e), (struct claim){0},
-           (struct claim_condition){.finding = text, .subject = subject}, out);
-}
-
 static struct ir_expr *constant(struct ir_model *m, int32_t value) {
   struct ir_expr *e = ARENA_NEW(m->arena, struct ir_expr);
   *e = (struct ir_expr){.kind = IR_CONST, .value = value};
@@ -305,41 +295,132 @@ static struct ir_expr *binary(struct ir_model *m, enum ir_expr_kind kind, struct
   return e;
 }
 
+/* ---- the parts of goals ---- */
+
+/* They are the conjuncts once negations are moved inwards: `!(a || b)` has `!a` and `!b`. */
+
+static const char *part_text(struct arena *arena, const char *written, bool is_negated) {
+  const char *text = source_bare(arena, written);
+  if (!is_negated)
+    return text;
+  return arena_printf(arena, strpbrk(text, " !%&*+-/<=>?^|") == NULL ? "!%s" : "!(%s)", text);
+}
+
+static bool is_conjunction(const struct ir_expr *e, bool is_negated) {
+  if (e->kind == IR_NOT)
+    return is_conjunction(e->a, !is_negated);
+  return is_negated ? e->kind == IR_OR || e->kind == IR_IMPLY : e->kind == IR_AND;
+}
+
+static void add_conjuncts(struct ir_model *m, struct ir_expr *e, bool is_negated,
+                          uint32_t subject, struct language_claims *out) {
+  if (e->kind == IR_NOT && e->term == IR_NO_TERM && (is_negated || is_conjunction(e, false))) {
+    add_conjuncts(m, e->a, !is_negated, subject, out);
+  } else if (e->kind != IR_NOT && is_conjunction(e, is_negated)) {
+    add_conjuncts(m, e->a, is_negated && e->kind != IR_IMPLY, subject, out);
+    add_conjuncts(m, e->b, is_negated, subject, out);
+  } else {
+    const char *text =
+        part_text(m->arena, ir_expr_shown(m->arena, m, e, TEXT_WIDTH), is_negated);
+    add_atom(m, ir_add_atom(m, text, e->span, is_negated ? binary(m, IR_NOT, e, NULL) : e),
+             (struct claim){0}, (struct claim_condition){.finding = text, .subject = subject},
+             out);
+  }
+}
+
+static bool is_formula_conjunction(const struct ltl_node *f, bool is_negated) {
+  if (f->op == LTL_NOT)
+    return is_formula_conjunction(f->a, !is_negated);
+  return !f->is_joint &&
+         (is_negated ? f->op == LTL_OR || f->op == LTL_IMPLIES : f->op == LTL_AND);
+}
+
+static void add_formula_conjuncts(struct arena *arena, const struct claim *goal,
+                                  const struct ltl_node *f, bool is_negated, uint32_t subject,
+                                  struct language_claims *out) {
+  if (f->op == LTL_NOT) {
+    add_formula_conjuncts(arena, goal, f->a, !is_negated, subject, out);
+  } else if (is_formula_conjunction(f, is_negated)) {
+    add_formula_conjuncts(arena, goal, f->a, is_negated && f->op != LTL_IMPLIES, subject, out);
+    add_formula_conjuncts(arena, goal, f->b, is_negated, subject, out);
+  } else {
+    const struct claim_condition own = {
+        .finding = part_text(arena, text_of(arena, f), is_negated), .subject = subject};
+    add_formula(arena, &(struct condition){.node = f, .value = !is_negated},
+                claim_for(arena, goal, own), out);
+  }
+}
+
+/* The c of a goal `<> c`, if that is a conjunction about one state; or NULL. The claim has the
+ * negation of the goal. */
+static const struct ltl_node *awaited_conjunction(const struct claim *claim) {
+  const struct ltl_node *f = claim->formula;
+  if (claim->question == NULL || claim->is_of_steps || f == NULL || f->op != LTL_NOT ||
+      f->a->op != LTL_EVENTUALLY)
+    return NULL;
+  const struct ltl_node *c = f->a->a;
+  return !is_temporal(c) && is_formula_conjunction(c, false) ? c : NULL;
+}
+
 /* Reads each conjunct by itself, so that a constant one does not absorb the others. NULL if one
  * is no expression. */
 static struct ir_expr *read_unfolded(const struct language *language, struct ir_model *m,
-                                     const struct ltl_node *f) {
-  if (f->op != LTL_AND) {
+                                     const struct ltl_node *f, bool is_negated) {
+  if (!is_formula_conjunction(f, is_negated)) {
     const char *text = source_squeeze(m->arena, f->span, UINT32_MAX);
     return conditions_read(language, m, diag_open(m->arena),
                            source_make(m->arena, "--reachable", text, (uint32_t)strlen(text)));
   }
-  struct ir_expr *a = read_unfolded(language, m, f->a), *b = read_unfolded(language, m, f->b);
-  return a == NULL || b == NULL ? NULL : binary(m, IR_AND, a, b);
+  const bool negates_a = f->op == LTL_NOT || f->op == LTL_IMPLIES;
+  struct ir_expr *a = read_unfolded(language, m, f->a, is_negated != negates_a);
+  if (f->op == LTL_NOT)
+    return a == NULL ? NULL : binary(m, IR_NOT, a, NULL);
+  struct ir_expr *b = read_unfolded(language, m, f->b, is_negated);
+  const enum ir_expr_kind kind = f->op == LTL_AND ? IR_AND : f->op == LTL_OR ? IR_OR : IR_IMPLY;
+  return a == NULL || b == NULL ? NULL : binary(m, kind, a, b);
 }
 
-static struct ir_expr *unfold(const struct language *language, struct ir_model *m,
-                              const struct ir_property *atom) {
+/* The text of an atom that has become constant, if it is a conjunction; or NULL. */
+static const struct ltl_node *folded_conjunction(struct arena *arena,
+                                                 const struct ir_property *atom) {
   if (atom->condition->kind != IR_CONST)
-    return atom->condition;
-  const struct ltl_formula *f =
-      ltl_parse(m->arena, diag_open(m->arena), atom->span.source, NULL);
-  struct ir_expr *e = f == NULL ? NULL : read_unfolded(language, m, f->root);
-  return e != NULL ? e : atom->condition;
+    return NULL;
+  const struct ltl_formula *f = ltl_parse(arena, diag_open(arena), atom->span.source, NULL);
+  return f != NULL && is_formula_conjunction(f->root, false) ? f->root : NULL;
+}
+
+bool conditions_has_parts(struct arena *arena, const struct ir_model *m,
+                          const struct claim *claim) {
+  if (claim->goal == NULL)
+    return awaited_conjunction(claim) != NULL;
+  const struct ir_property *atom = &m->atoms.at[claim->first_atom];
+  return is_conjunction(atom->condition, false) || folded_conjunction(arena, atom) != NULL;
 }
 
 /* The goal's own atom is emptied, since passes change expressions in place. */
+static void add_expression_parts(const struct language *language, struct ir_model *m,
+                                 uint32_t subject, struct language_claims *out) {
+  struct ir_property *atom = &m->atoms.at[m->claims.at[subject].first_atom];
+  const struct ltl_node *folded = folded_conjunction(m->arena, atom);
+  struct ir_expr *whole = folded == NULL ? NULL : read_unfolded(language, m, folded, false);
+  whole = whole != NULL ? whole : atom->condition;
+  atom->condition = constant(m, 0);
+  add_conjuncts(m, whole, false, subject, out);
+}
+
 void conditions_add_parts(const struct language *language, struct ir_model *m,
                           struct language_claims *out) {
   for (uint32_t i = 0; i < m->claims.n; i++) {
-    if (m->claims.at[i].goal == NULL)
-      continue;
-    struct ir_property *atom = &m->atoms.at[m->claims.at[i].first_atom];
-    struct ir_expr *whole = unfold(language, m, atom);
-    atom->condition = constant(m, 0);
-    add_conjuncts(m, whole, i, out);
+    const struct claim *claim = &m->claims.at[i];
+    const struct ltl_node *awaited = awaited_conjunction(claim);
+    if (claim->goal != NULL)
+      add_expression_parts(language, m, i, out);
+    else if (awaited != NULL)
+      add_formula_conjuncts(m->arena, claim, awaited, false, i, out);
   }
 }
+
+/* ---- values ---- */
 
 struct conditions_window conditions_window(const struct ir_expr *e) {
   const struct ir_range r = ir_range(e);

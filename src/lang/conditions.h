@@ -20,9 +20,11 @@ void conditions_add(struct arena *, const struct claim *claim, uint32_t subject,
  * assertion's state. Adds the atoms to the model. */
 void conditions_add_assertions(struct ir_model *, struct language_claims *out);
 
-/* Likewise for each conjunct of each goal. The finding is its text. */
+/* Likewise for each conjunct of each goal `c` or `<> c`. The finding is its text. */
 void conditions_add_parts(const struct language *, struct ir_model *,
                           struct language_claims *out);
+/* True if the claim is that of a goal with several conjuncts. */
+bool conditions_has_parts(struct arena *, const struct ir_model *, const struct claim *);
 
 /* Reads an expression by the rules for claims, which may differ from those for invariants. NULL
  * after errors. */

@@ -1,9 +1,8 @@
 /* conjuncts.c - says why a conjunction is not reachable. See vacuity.h. */
 #include "driver/vacuity/vacuity.h"
 
+#include "lang/conditions.h"
 #include "ts/weak.h"
-
-#include <string.h>
 
 struct finder {
   struct arena *arena;
@@ -29,14 +28,16 @@ static void report(void *finder, const struct claim *claim) {
       arena_printf(f->arena, "%s", claim->condition->finding);
 }
 
-static bool is_unreachable_conjunction(const struct job_task *task, const struct ir_model *m) {
-  if (!task->is_done || !outcome_is_unreachable(&task->attempt->outcome))
-    return false;
-  const struct claim *claim = &m->claims.at[task->attempt->task->claim];
-  if (claim->goal == NULL)
-    return false;
-  const enum ir_expr_kind kind = m->atoms.at[claim->first_atom].condition->kind;
-  return kind == IR_AND || (kind == IR_CONST && strstr(claim->goal, "&&") != NULL);
+static bool is_unreachable_conjunction(struct arena *arena, const struct job_task *task,
+                                       const struct ir_model *m) {
+  return task->is_done && outcome_is_unreachable(&task->attempt->outcome) &&
+         conditions_has_parts(arena, m, &m->claims.at[task->attempt->task->claim]);
+}
+
+/* Under fairness, a formula may also fail because no fair run passes through such a state. */
+static bool rules_out_states(const struct plan *plan, const struct claim *claim) {
+  return claim->goal != NULL ||
+         (!claim->assumes_fairness && plan->search.fairness == SEARCH_UNFAIR);
 }
 
 const struct outcome_parts *conjuncts_examine(const struct job_sets *sets) {
@@ -56,13 +57,14 @@ const struct outcome_parts *conjuncts_examine(const struct job_sets *sets) {
                                            .meet = meet};
   bool asks = false;
   for (uint32_t i = 0; i < plan->n_tasks; i++)
-    if (is_unreachable_conjunction(&sets->tasks->at[i], m))
+    if (is_unreachable_conjunction(arena, &sets->tasks->at[i], m))
       asks = f.asks[plan->task[i].claim] = true;
   if (!asks ||
       !conditions_test(sets, &(struct outcome_vacuity){0}, 2 * sets->costs->cost, &client))
     return NULL;
   for (uint32_t i = 0; i < m->claims.n; i++)
-    f.parts[i].each_holds =
-        f.asks[i] && f.n_unmet[i] == 0 && (m->weak == NULL || !m->weak->adds_runs);
+    f.parts[i].each_holds = f.asks[i] && f.n_unmet[i] == 0 &&
+                            rules_out_states(plan, &m->claims.at[i]) &&
+                            (m->weak == NULL || !m->weak->adds_runs);
   return f.parts;
 }

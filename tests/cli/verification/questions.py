@@ -46,6 +46,19 @@ def check_the_part_that_never_holds(t):
             None, [], None, ["at[0] == lost", "at[rounds] == lost"], None], options
 
 
+def check_the_parts_of_negations_and_formulas(t):
+    t.file("m.pml", "#define N 2\nbit a = 1, b; byte x; init { x = 1; b = 1; a = 0 }")
+    parts = {"!(a || b)": [], "!(x < 7 || b)": ["!(x < 7)"], "b && !(!(x == 4) || a)": ["x == 4"],
+             "!(N == 2 || b)": ["!(N == 2)"], "!(x < 7 && x < 8)": None,
+             "<> (a && x == 3)": ["x == 3"], "<> (!a && !b)": [], "<> !(x < 7 || b)": ["!(x < 7)"],
+             "<> !(x == 5 -> b)": ["x == 5"], "<> (b && (x == 2 || x == 3))": ["x == 2 || x == 3"],
+             "<> (x == 3)": None, "<> (!a && <> a)": None, "[] (a && b)": None}
+    for options in ([], ["--engine", "symbolic"]):
+        answer = t.check("m.pml", *[word for goal in parts for word in ("--reachable", goal)], *options, status=1)
+        assert dict(zip(parts, (c["never_true"] for c in answer["claims"][1:]))) == parts, answer["claims"]
+    assert lines(t, "m.pml", "--reachable", "<> (a && x == 3)", status=1)[1] == "  'x == 3' is never true"
+
+
 def check_a_constant_part(t):
     t.file("m.pml", "#define N 2\nbit ok; init { ok = 1 }")
     answer = t.check("m.pml", "--reachable", "ok && N == 3", "--reachable", "(N == 3 && ok) && ok > 1", status=1)
