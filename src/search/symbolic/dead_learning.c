@@ -342,12 +342,31 @@ struct choice {
   bool *is_key, *is_zeroed;          /* by cell */
   uint64_t (*covered)[SAMPLES / 64]; /* by cell: the samples in which a chosen rule applies */
   double gain;
+  bool may_nest;
 };
+
+/* True if it would zero a key, or its key is zeroed. */
+static bool nests(const struct choice *c, const struct dead_rule *r) {
+  return c->is_key[r->cell] || (r->key != TS_NONE && c->is_zeroed[r->key]);
+}
+
+/* True if the key of a key would get a rule. */
+static bool nests_twice(const struct dead_rules *rules, const struct choice *c,
+                        const struct dead_rule *r) {
+  for (uint32_t i = rules->first_keyed[r->cell]; i < rules->first_keyed[r->cell + 1]; i++)
+    if (c->is_chosen[rules->keyed[i]] && c->is_key[rules->rule[rules->keyed[i]].cell])
+      return true;
+  if (r->key == TS_NONE || !c->is_zeroed[r->key])
+    return false;
+  for (uint32_t i = rules->first[r->key]; i < rules->first[r->key + 1]; i++)
+    if (c->is_chosen[i] && rules->rule[i].key != TS_NONE && c->is_zeroed[rules->rule[i].key])
+      return true;
+  return c->is_key[r->cell];
+}
 
 static bool may_choose(const struct dead_learning *l, const struct choice *c, uint32_t rule) {
   const struct dead_rule *r = &l->rules->rule[rule];
-  return !c->is_chosen[rule] && !c->is_key[r->cell] &&
-         (r->key == TS_NONE || !c->is_zeroed[r->key]);
+  return !c->is_chosen[rule] && (!nests(c, r) || (c->may_nest && !nests_twice(l->rules, c, r)));
 }
 
 /* Also chooses it for the other places of a buffer. */
@@ -368,7 +387,7 @@ static void choose(const struct dead_learning *l, struct choice *c, uint32_t rul
   }
 }
 
-/* The better rules go first, since a key cannot be zeroed. */
+/* The better rules go first, since these do not nest. */
 static void choose_gainful(const struct dead_learning *l, struct choice *c) {
   for (int round = 0; round < ROUNDS; round++)
     for (uint32_t cell = 0; cell < l->stepper->shape->n_slots; cell++) {
@@ -384,18 +403,28 @@ static void choose_gainful(const struct dead_learning *l, struct choice *c) {
     }
 }
 
-/* A chosen rule may hold only because another one makes the target of a copy dead. */
+/* The first rule that makes the target dead and may be chosen; or TS_NONE. */
+static uint32_t find_new_excuse(const struct dead_learning *l, const struct choice *c,
+                                const struct deferred *d) {
+  const uint32_t first = l->rules->first[d->demand.target];
+  for (uint32_t i = first; i < l->rules->first[d->demand.target + 1]; i++)
+    if (dead_has_all(l->rules->rule[i].table, d->after[i - first]) && may_choose(l, c, i))
+      return i;
+  return TS_NONE;
+}
+
+/* A chosen rule may hold only because another one makes the target of a copy dead. Without that
+ * one, a field that is passed on would be live in all places that it comes through. */
 static void choose_excuses(const struct dead_learning *l, struct choice *c) {
   for (bool has_chosen = true; has_chosen;) {
     has_chosen = false;
-    for (uint32_t i = 0; i < l->deferred.n; i++) {
-      const struct deferred *d = &l->deferred.at[i];
-      const uint32_t excuse = find_excuse(l, d, NULL);
-      if (excuse == TS_NONE || !may_choose(l, c, excuse) || !is_unmet(l, d, c->is_chosen) ||
-          find_excuse(l, d, c->is_chosen) != TS_NONE)
+    for (const struct deferred *d = l->deferred.at; d < l->deferred.at + l->deferred.n; d++) {
+      if (!is_unmet(l, d, c->is_chosen) || find_excuse(l, d, c->is_chosen) != TS_NONE)
         continue;
-      choose(l, c, excuse);
-      has_chosen = true;
+      const uint32_t excuse = find_new_excuse(l, c, d);
+      if (excuse != TS_NONE)
+        choose(l, c, excuse);
+      has_chosen |= excuse != TS_NONE;
     }
   }
 }
@@ -425,6 +454,8 @@ static struct dead_rules *choose_rules(struct dead_learning *l, bool is_final) {
   choose_gainful(l, &c);
   if (c.gain < (l->options->forces_zeroing ? 0 : MIN_GAIN))
     return NULL;
+  choose_excuses(l, &c);
+  c.may_nest = true;
   choose_excuses(l, &c);
   for (uint32_t i = 0; i < l->rules->n && is_final; i++)
     if (!c.is_chosen[i])

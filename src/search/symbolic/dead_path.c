@@ -8,6 +8,7 @@ struct use { /* of a cell, by the current path */
   bool is_listed;
   bool is_tested; /* its old value */
   bool is_written;
+  bool is_settled; /* it has been set to 0 if it is dead after the path */
   uint32_t origin; /* of its new value */
 };
 
@@ -139,19 +140,41 @@ static bool try_zeroing(const struct dead_path *p, const struct dead_rule *rule)
   return true;
 }
 
-/* Any other cell that is dead now was dead before, and so is still 0. */
-static void zero_around(const struct dead_path *p, uint32_t written) {
-  const struct dead_rules *rules = p->rules;
+/* False if the rule cannot have come to apply: its cell is then 0 already, or not dead by it.
+ */
+static bool may_begin_to_apply(const struct dead_path *p, const struct dead_rule *rule) {
   const struct recorder *r = p->follower.outer;
-  const struct recorder_access *a = &r->access[written];
-  bool is_settled = a->is_set && a->by == 0 && p->of[written].origin == 0;
-  for (uint32_t i = rules->first[written]; i < rules->first[written + 1] && !is_settled; i++)
-    is_settled = try_zeroing(p, &rules->rule[i]);
-  for (uint32_t i = rules->first_keyed[written]; i < rules->first_keyed[written + 1]; i++) {
-    const struct dead_rule *rule = &rules->rule[rules->keyed[i]];
-    if (may_change(a) && !p->of[rule->cell].is_written &&
-        !dead_has_all(rule->table, dead_span_before(r, written)))
-      try_zeroing(p, rule);
+  return rule->key != TS_NONE && may_change(&r->access[rule->key]) &&
+         !dead_has_all(rule->table, dead_span_before(r, rule->key));
+}
+
+/* Sets the cell to 0 if it is dead now. That depends on its keys, so they go first. */
+static void settle(struct dead_path *p, uint32_t cell) {
+  const struct dead_rules *rules = p->rules;
+  if (rules->first[cell] == rules->first[cell + 1] || p->of[cell].is_settled)
+    return;
+  struct use *u = list(p, cell);
+  const struct recorder_access *a = &p->follower.outer->access[cell];
+  bool is_zero = u->is_written && a->is_set && a->by == 0 && u->origin == 0;
+  u->is_settled = true;
+  for (uint32_t i = rules->first[cell]; i < rules->first[cell + 1] && !is_zero; i++) {
+    const struct dead_rule *rule = &rules->rule[i];
+    if (rule->key != TS_NONE)
+      settle(p, rule->key);
+    is_zero = (u->is_written || may_begin_to_apply(p, rule)) && try_zeroing(p, rule);
+  }
+}
+
+/* A cell that is not written, and whose keys stay, is still 0 if it is dead. */
+static void zero_dead_cells(struct dead_path *p) {
+  const struct dead_rules *rules = p->rules;
+  for (uint32_t i = 0; i < p->n_listed; i++) {
+    const uint32_t cell = p->listed[i];
+    settle(p, cell);
+    if (!may_change(&p->follower.outer->access[cell]))
+      continue;
+    for (uint32_t k = rules->first_keyed[cell]; k < rules->first_keyed[cell + 1]; k++)
+      settle(p, rules->rule[rules->keyed[k]].cell);
   }
 }
 
@@ -187,6 +210,7 @@ static void demand_live(struct dead_path *p, uint32_t cell, uint32_t target) {
          (struct dead_demand){cell, p->rules->first[cell], p->rules->first[cell + 1], target});
 }
 
+/* The cell may also have been changed by zeroing, or not at all. */
 static void demand_for_write(struct dead_path *p, uint32_t written) {
   const struct dead_rules *rules = p->rules;
   if (p->of[written].origin != 0)
@@ -208,14 +232,13 @@ static enum stepper_end follow(struct follower *follower, struct path_request re
     p->of[p->listed[--p->n_listed]] = (struct use){.is_listed = false};
   const enum stepper_end end = follower_run(follower, request);
   const bool has_successor = end == TS_PASSED && request.leaf == NULL;
-  for (uint32_t i = 0; i < p->n_listed && has_successor && p->take == NULL; i++)
-    if (p->of[p->listed[i]].is_written)
-      zero_around(p, p->listed[i]);
+  if (has_successor && p->take == NULL)
+    zero_dead_cells(p);
   for (uint32_t i = 0; i < p->n_listed; i++) {
     const uint32_t cell = p->listed[i];
     if (p->of[cell].is_tested)
       demand_live(p, cell, TS_NONE);
-    if (p->of[cell].is_written && has_successor)
+    if (has_successor)
       demand_for_write(p, cell);
   }
   return follower->is_refuted ? TS_BLOCKED : end;

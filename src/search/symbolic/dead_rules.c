@@ -50,18 +50,32 @@ void dead_remove(struct dead_table *t, struct dead_span s) {
     t->bit[i] &= ~mask_of(s, i);
 }
 
+static bool has_value(const struct dead_table *t, int32_t value) {
+  return value >= 0 && value < DEAD_VALUES && bits_test(t->bit, (uint64_t)value);
+}
+
 bool dead_rule_applies(const struct dead_rule *r, const int32_t *cells) {
-  const int32_t value = r->key == TS_NONE ? 0 : cells[r->key];
-  return value >= 0 && value < DEAD_VALUES && bits_test(r->table->bit, (uint64_t)value);
+  return has_value(r->table, r->key == TS_NONE ? 0 : cells[r->key]);
 }
 
 /* ---- the view ---- */
 
+/* The result does not depend on the values of dead cells. */
+static bool is_dead(const struct dead_rules *rules, uint32_t cell, const int32_t *cells) {
+  for (uint32_t i = rules->first[cell]; i < rules->first[cell + 1]; i++) {
+    const struct dead_rule *r = &rules->rule[i];
+    const bool counts_as_zero = r->key == TS_NONE || is_dead(rules, r->key, cells);
+    if (has_value(r->table, counts_as_zero ? 0 : cells[r->key]))
+      return true;
+  }
+  return false;
+}
+
 static bool apply(const struct state_view *view, int32_t *cells) {
   const struct dead_rules *rules = (const struct dead_rules *)view;
-  for (const struct dead_rule *r = rules->rule; r < rules->rule + rules->n; r++)
-    if (dead_rule_applies(r, cells))
-      cells[r->cell] = 0;
+  for (uint32_t cell = 0; cell < rules->stepper->shape->n_slots; cell++)
+    if (is_dead(rules, cell, cells))
+      cells[cell] = 0;
   return true;
 }
 
@@ -69,9 +83,9 @@ static void draw(const struct state_view *view, const uint8_t *row, int32_t *cel
                  uint64_t *random) {
   const struct dead_rules *rules = (const struct dead_rules *)view;
   const struct ts_shape *shape = rules->stepper->shape;
-  for (const struct dead_rule *r = rules->rule; r < rules->rule + rules->n; r++)
-    if (dead_rule_applies(r, cells) && view_has_cell(shape, row, r->cell))
-      cells[r->cell] = view_draw_value(view_type_range(&shape->slot[r->cell]), random);
+  for (uint32_t cell = 0; cell < shape->n_slots; cell++)
+    if (is_dead(rules, cell, cells) && view_has_cell(shape, row, cell))
+      cells[cell] = view_draw_value(view_type_range(&shape->slot[cell]), random);
 }
 
 struct dead_rules *dead_rules_open(const struct ts_stepper *stepper,
@@ -132,8 +146,9 @@ struct dead_rules *dead_rules_load(const struct ts_stepper *stepper, const uint3
     memcpy(rule[i].table, words + 2, sizeof(struct dead_table));
   }
   struct dead_rules *rules = dead_rules_open(stepper, rule, n, arena);
-  for (uint32_t i = 0; i < n; i++)
-    if (rules->first_keyed[rule[i].cell] != rules->first_keyed[rule[i].cell + 1])
+  for (const struct dead_rule *r = rule; r < rule + n; r++)
+    if (rules->first_keyed[r->cell] != rules->first_keyed[r->cell + 1] && r->key != TS_NONE &&
+        rules->first[r->key] != rules->first[r->key + 1])
       return NULL;
   return rules;
 }

@@ -2,8 +2,8 @@
  *
  * A rule names a cell, its *key*, and a table of the key's values. A cell is *dead* in a state
  * if one of its rules has the key's value there, and otherwise *live*. The image (view.h) of a
- * state has 0 in all dead cells. In a view no key has rules of its own, so a state and its
- * image have the same dead cells.
+ * state has 0 in all dead cells. A key that is dead itself counts as 0, so a state and its
+ * image have the same dead cells. In a view, the key of a key has no rules.
  *
  * The rules are guessed (dead_learning.h), and each path checks them (dead_path.h).
  */
@@ -56,7 +56,7 @@ struct dead_span dead_span_of(int64_t low, int64_t high);
 bool dead_has_any(const struct dead_table *, struct dead_span);
 bool dead_has_all(const struct dead_table *, struct dead_span);
 void dead_remove(struct dead_table *, struct dead_span);
-/* True if the rule makes its cell dead in this state. */
+/* True if the table has the key's value in this state. */
 bool dead_rule_applies(const struct dead_rule *, const int32_t *cells);
 
 #endif

@@ -90,6 +90,21 @@ end:
   od
 }
 """
+# A reply has a status, and a port only if that is 3. All else that is sent is left over. One more option follows.
+RELAY = """byte status, port, sent_port, sent_status, n; bit is_reply;
+#define SEND(kind) is_reply = kind; sent_status = status; sent_port = port
+active proctype P() {
+  do
+  :: d_step { SEND(0) }
+  :: d_step { status = 1; SEND(1) }
+  :: d_step { status = 2; SEND(1) }
+  :: d_step { status = 3; port = 1; SEND(1) }
+  :: d_step { status = 3; port = 2; SEND(1) }
+  :: d_step { is_reply && sent_status == 3 -> assert(sent_port > 0) }
+  :: %s
+  od
+}
+"""
 # The statement runs after any number of ticks.
 TIMED = """short now, due; byte k, a[4]; chan c = [%d] of { short };
 active proctype Clock() { end: do :: d_step { now < 9 -> now++ } :: due = now + 2 :: now >= due -> k = 1 - k od }
@@ -192,6 +207,20 @@ def check_hidden_data_make_no_pass_vacuous(t):
 def check_the_plain_command_learns_dead_values(t):
     answer = t.check(t.file("m.pml", LOCKERS))
     assert answer["sets"]["zeroed"] > 12 and answer["sets"]["work"] < 1e8, answer["sets"]
+
+
+def check_a_key_may_be_dead_too(t):
+    for words in "zero", "zero,restore":
+        answer = forced(t, words, RELAY % "is_reply = 0")
+        assert (answer["sets"]["zeroed"], answer["states"]["stored"]) == (4, 5), (answer["sets"], answer["states"])
+
+
+def check_a_dead_key_hides_no_error(t):
+    for statement in ("assert(is_reply || sent_status != 2)", "assert(sent_status != 1 || sent_port != 2)",
+                      "is_reply = 1; assert(sent_status != 3 || sent_port != 2)",
+                      "is_reply = 1; sent_status = 3; assert(sent_port != 2)"):
+        rare = f"d_step {{ n < 40 -> n++ }} :: n = 0 :: d_step {{ n == 40 && !is_reply -> {statement} }}"
+        forced(t, "zero", RELAY % rare, "--no-audit", status=1)
 
 
 def check_dead_values_merge_states(t):

@@ -13,7 +13,8 @@ import coarse_models
 import data_models
 import engines
 
-KINDS = [*[data_models.Clocks] * 2, *[data_models.Leftovers] * 4, coarse_models.Counters, coarse_models.Buffers, None]
+KINDS = [*[data_models.Clocks] * 2, *[data_models.Leftovers] * 3, data_models.Relays,
+         coarse_models.Counters, coarse_models.Buffers, None]
 STRESS = ["", "eager", "guide,retrace", "collect,eager", "", "reorder,guide", "restore", "inline"]
 MIN_SHARES = {"proved with hidden": 0.2, "zeroed verified": 0.06, "zeroed violated": 0.06}
 
