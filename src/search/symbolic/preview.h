@@ -11,8 +11,13 @@
 #include "search/symbolic/dead_rules.h"
 #include "search/symbolic/space.h"
 
-/* If the work runs out, it is the factor for the rules that were applied. */
-double preview_zeroing(struct space *, const struct dead_rules *);
+struct preview_gain {
+  double factor;
+  double merged; /* the logarithm of the mean number of states that have the same image */
+};
+
+/* If the work runs out, it is the gain of the rules that were applied. */
+struct preview_gain preview_zeroing(struct space *, const struct dead_rules *);
 /* `is_hidden` is by cell. */
 double preview_hiding(struct space *, const bool *is_hidden);
 

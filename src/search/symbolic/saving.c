@@ -10,7 +10,7 @@
 
 enum {
   /* Raise it with any change to what a snapshot holds, or to the stepper's choices. */
-  FORMAT = 2,
+  FORMAT = 3,
   MAX_LAPS = 40
 };
 
@@ -20,7 +20,7 @@ struct snapshot_head {
   uint64_t identity, rule_words, work, sifted_work, sifted_nodes;
   uint32_t n_levels, n_labels, sifting_failures, n_reorderings, n_laps;
   uint16_t has_won, may_have_error;
-  double sifted_log2, score[MAX_LAPS];
+  double merged, sifted_log2, score[MAX_LAPS];
   uint32_t cell[];
 };
 
@@ -100,6 +100,7 @@ void saving_save(const struct racer *x) {
   memcpy(head->cell, x->space->learner.cell, x->n_levels * sizeof *head->cell);
   head->rule_words = dead_rules_words(rules);
   dead_rules_store(rules, head->cell + x->n_levels);
+  head->merged = r->zeroing.merged;
   head->work = x->space->d.work;
   head->sifted_work = x->run.sifted.work;
   head->sifted_nodes = x->run.sifted.nodes;
@@ -176,6 +177,7 @@ static bool adopt_rules(const struct racer *x, const bool *has_level, struct are
   if (head->rule_words != dead_rules_words(rules))
     return false;
   r->zeroing.rules = rules;
+  r->zeroing.merged = head->merged;
   r->zeroing.has_guessed = rules != NULL;
   if (rules != NULL)
     dead_path_view(rules);

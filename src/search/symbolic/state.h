@@ -131,6 +131,7 @@ struct coarse { /* what else a coarse racer has (coarse.h) */
 
 struct zeroing {            /* see zeroing.h */
   struct dead_rules *rules; /* of all exact racers; or NULL */
+  double merged; /* if there are rules: the logarithm of the states that an image stands for */
   bool has_guessed;
   struct arena *arena;            /* has the learning and the rules that it has made */
   struct dead_learning *learning; /* NULL if the rules come from a snapshot */

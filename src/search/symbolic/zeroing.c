@@ -23,6 +23,7 @@ struct guess {
   struct space *space;
   const struct dead_refutation *refutation; /* or NULL */
   struct dead_rules *rules;
+  double merged; /* as in struct zeroing */
 };
 
 /* These steps make no nodes, so they are not repeated. */
@@ -45,16 +46,23 @@ static bool pays(struct guess *g) {
   struct space *s = g->space;
   if (dd_run(&s->d, propose, g) != DD_FINE || g->rules == NULL)
     return false;
-  return s->options->forces_zeroing || preview_zeroing(s, g->rules) >= MIN_FACTOR;
+  if (s->options->forces_zeroing)
+    return true;
+  const struct preview_gain gain = preview_zeroing(s, g->rules);
+  g->merged = gain.merged;
+  return gain.factor >= MIN_FACTOR;
 }
 
 /* NULL if there are no rules that pay, or after any failure. */
 static struct dead_rules *guess(struct racer *x, const struct dead_refutation *refutation) {
-  struct guess g = {&x->race->zeroing, x->space, refutation, NULL};
+  struct guess g = {&x->race->zeroing, x->space, refutation, NULL, x->race->zeroing.merged};
   racer_unlock(x);
   const bool has_rules = space_count(x->space) == DD_FINE && (refutation != NULL || pays(&g)) &&
                          dd_run(&x->space->d, settle, &g) == DD_FINE;
-  return racer_lock(x, DD_FINE) == DD_FINE && has_rules ? g.rules : NULL;
+  if (racer_lock(x, DD_FINE) != DD_FINE || !has_rules)
+    return NULL;
+  x->race->zeroing.merged = g.merged;
+  return g.rules;
 }
 
 /* The new search takes over the order, which sifting may have improved. */

@@ -2,8 +2,12 @@
 """Hidden data and learned dead values: what the symbolic engine proves with them, and what it must not lose."""
 
 import sys
+from pathlib import Path
 
 from harness import huge, large, main
+
+sys.path.append(str(Path(__file__).resolve().parents[3] / "bench"))
+import public  # noqa: E402
 
 SETS = ["--engine", "symbolic", "--force"]
 BATON = """/* A baton goes round a ring of lossy links. A station repeats its offer when its deadline has
@@ -85,6 +89,56 @@ end:
           if
           :: l < LOCKERS -> busy[l] = true; owner[l] = c; size_in[l] = s; reply[c]!GRANTED, s, l
           :: else -> reply[c]!REFUSED, s, 0
+          fi
+       fi }
+  od
+}
+"""
+JOBS = """/* Users hand jobs to a spooler, which keeps them in slots. A free slot keeps its last job, and a cancellation
+ * carries whatever the user's variables held. */
+#define USERS 3
+#define SLOTS 3
+mtype = { submit, cancel, taken, dropped, refused };
+chan spool = [USERS] of { mtype, byte, byte, byte, byte }; /* kind, user, pages, tray, slot */
+chan back[USERS] = [1] of { mtype, byte, byte };           /* kind, slot, pages */
+typedef job { bit used; byte user, pages, tray };
+job slot[SLOTS];
+
+active [USERS] proctype User() {
+  bit queued;
+  byte pages, tray, place, got, count;
+  mtype kind;
+end:
+  do
+  :: atomic {
+       if
+       :: !queued -> select (pages : 1 .. 4); select (tray : 0 .. 2); spool!submit, _pid, pages, tray, place
+       :: queued -> spool!cancel, _pid, count, tray, place
+       fi };
+     atomic { back[_pid]?kind, got, count;
+       if
+       :: kind == taken -> queued = 1; place = got
+       :: kind == dropped -> assert(count == pages); queued = 0
+       :: else
+       fi }
+  od
+}
+
+active proctype Spooler() {
+  mtype kind;
+  byte u, p, t, s;
+end:
+  do
+  :: atomic { spool?kind, u, p, t, s;
+       if
+       :: kind == cancel -> assert(slot[s].used && slot[s].user == u && slot[s].tray < 3);
+          slot[s].used = 0; back[u]!dropped, s, slot[s].pages
+       :: kind == submit ->
+          select (s : 0 .. 2);
+          if
+          :: !slot[s].used -> slot[s].used = 1; slot[s].user = u; slot[s].pages = p; slot[s].tray = t;
+             back[u]!taken, s, t
+          :: else -> back[u]!refused, s, p
           fi
        fi }
   od
@@ -207,6 +261,23 @@ def check_hidden_data_make_no_pass_vacuous(t):
 def check_the_plain_command_learns_dead_values(t):
     answer = t.check(t.file("m.pml", LOCKERS))
     assert answer["sets"]["zeroed"] > 12 and answer["sets"]["work"] < 1e8, answer["sets"]
+
+
+@huge
+def check_merged_states_count_as_progress(t):
+    t.environment.update(CAIRN_CPUS="2", CAIRN_SYMBOLIC="first")
+    answer = t.check(t.file("m.pml", JOBS), "--time", "60")
+    assert answer["engine"] == "symbolic" and answer["sets"]["zeroed"] > 0, answer["sets"]
+    assert answer["sets"]["work"] < 8e7, answer["sets"]
+
+
+@huge
+def check_the_preview_applies_all_rules(t):
+    """The rules that pay most are among the last of a hundred. Without rules it takes a work of 1e8."""
+    if public.lack("models/promela/large/giop2.pr"):
+        t.skip(public.lack("models/promela/large/giop2.pr"))
+    sets = t.check(public.promela("large/giop2.pr"), *SETS)["sets"]
+    assert sets["zeroed"] > 0 and sets["work"] < 6e7 and sets["nodes"] < 350000, sets
 
 
 def check_a_key_may_be_dead_too(t):
