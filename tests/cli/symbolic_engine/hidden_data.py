@@ -2,8 +2,12 @@
 """Hidden data and learned dead values: what the symbolic engine proves with them, and what it must not lose."""
 
 import sys
+from pathlib import Path
 
 from harness import huge, large, main
+
+sys.path.append(str(Path(__file__).resolve().parents[3] / "bench"))
+import public  # noqa: E402
 
 SETS = ["--engine", "symbolic", "--force"]
 BATON = """/* A baton goes round a ring of lossy links. A station repeats its offer when its deadline has
@@ -87,6 +91,71 @@ end:
           :: else -> reply[c]!REFUSED, s, 0
           fi
        fi }
+  od
+}
+"""
+JOBS = """/* Users hand jobs to a spooler, which keeps them in slots. A free slot keeps its last job, and a cancellation
+ * carries whatever the user's variables held. */
+#define USERS 3
+#define SLOTS 3
+mtype = { submit, cancel, taken, dropped, refused };
+chan spool = [USERS] of { mtype, byte, byte, byte, byte }; /* kind, user, pages, tray, slot */
+chan back[USERS] = [1] of { mtype, byte, byte };           /* kind, slot, pages */
+typedef job { bit used; byte user, pages, tray };
+job slot[SLOTS];
+
+active [USERS] proctype User() {
+  bit queued;
+  byte pages, tray, place, got, count;
+  mtype kind;
+end:
+  do
+  :: atomic {
+       if
+       :: !queued -> select (pages : 1 .. 4); select (tray : 0 .. 2); spool!submit, _pid, pages, tray, place
+       :: queued -> spool!cancel, _pid, count, tray, place
+       fi };
+     atomic { back[_pid]?kind, got, count;
+       if
+       :: kind == taken -> queued = 1; place = got
+       :: kind == dropped -> assert(count == pages); queued = 0
+       :: else
+       fi }
+  od
+}
+
+active proctype Spooler() {
+  mtype kind;
+  byte u, p, t, s;
+end:
+  do
+  :: atomic { spool?kind, u, p, t, s;
+       if
+       :: kind == cancel -> assert(slot[s].used && slot[s].user == u && slot[s].tray < 3);
+          slot[s].used = 0; back[u]!dropped, s, slot[s].pages
+       :: kind == submit ->
+          select (s : 0 .. 2);
+          if
+          :: !slot[s].used -> slot[s].used = 1; slot[s].user = u; slot[s].pages = p; slot[s].tray = t;
+             back[u]!taken, s, t
+          :: else -> back[u]!refused, s, p
+          fi
+       fi }
+  od
+}
+"""
+# A reply has a status, and a port only if that is 3. All else that is sent is left over. One more option follows.
+RELAY = """byte status, port, sent_port, sent_status, n; bit is_reply;
+#define SEND(kind) is_reply = kind; sent_status = status; sent_port = port
+active proctype P() {
+  do
+  :: d_step { SEND(0) }
+  :: d_step { status = 1; SEND(1) }
+  :: d_step { status = 2; SEND(1) }
+  :: d_step { status = 3; port = 1; SEND(1) }
+  :: d_step { status = 3; port = 2; SEND(1) }
+  :: d_step { is_reply && sent_status == 3 -> assert(sent_port > 0) }
+  :: %s
   od
 }
 """
@@ -192,6 +261,37 @@ def check_hidden_data_make_no_pass_vacuous(t):
 def check_the_plain_command_learns_dead_values(t):
     answer = t.check(t.file("m.pml", LOCKERS))
     assert answer["sets"]["zeroed"] > 12 and answer["sets"]["work"] < 1e8, answer["sets"]
+
+
+@huge
+def check_merged_states_count_as_progress(t):
+    t.environment.update(CAIRN_CPUS="2", CAIRN_SYMBOLIC="first")
+    answer = t.check(t.file("m.pml", JOBS), "--time", "60")
+    assert answer["engine"] == "symbolic" and answer["sets"]["zeroed"] > 0, answer["sets"]
+    assert answer["sets"]["work"] < 8e7, answer["sets"]
+
+
+@huge
+def check_the_preview_applies_all_rules(t):
+    """The rules that pay most are among the last of a hundred. Without rules it takes a work of 1e8."""
+    if public.lack("models/promela/large/giop2.pr"):
+        t.skip(public.lack("models/promela/large/giop2.pr"))
+    sets = t.check(public.promela("large/giop2.pr"), *SETS)["sets"]
+    assert sets["zeroed"] > 0 and sets["work"] < 6e7 and sets["nodes"] < 350000, sets
+
+
+def check_a_key_may_be_dead_too(t):
+    for words in "zero", "zero,restore":
+        answer = forced(t, words, RELAY % "is_reply = 0")
+        assert (answer["sets"]["zeroed"], answer["states"]["stored"]) == (4, 5), (answer["sets"], answer["states"])
+
+
+def check_a_dead_key_hides_no_error(t):
+    for statement in ("assert(is_reply || sent_status != 2)", "assert(sent_status != 1 || sent_port != 2)",
+                      "is_reply = 1; assert(sent_status != 3 || sent_port != 2)",
+                      "is_reply = 1; sent_status = 3; assert(sent_port != 2)"):
+        rare = f"d_step {{ n < 40 -> n++ }} :: n = 0 :: d_step {{ n == 40 && !is_reply -> {statement} }}"
+        forced(t, "zero", RELAY % rare, "--no-audit", status=1)
 
 
 def check_dead_values_merge_states(t):
