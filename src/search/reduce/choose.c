@@ -536,6 +536,8 @@ bool worker_confirm_set(struct worker *w, const struct rows *rows,
   return meets;
 }
 
+/* A sequential search asks for all events after a migration, when it lacks the state's ref and
+ * so cannot mark it. */
 bool worker_replace_set(struct worker *w, const struct open *open, struct ts_event *cursor,
                         struct refused_set *set) {
   struct search_por_stats *choice = &w->stats.por;
