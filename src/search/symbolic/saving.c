@@ -10,8 +10,8 @@
 
 enum {
   /* Raise it with any change to what a snapshot holds, or to the stepper's choices. */
-  FORMAT = 3,
-  MAX_LAPS = 40
+  FORMAT = 2,
+  MAX_LAPS = 39
 };
 
 /* A snapshot has this, then the cells by level, the rules for dead cells, and the archive of
@@ -20,7 +20,8 @@ struct snapshot_head {
   uint64_t identity, rule_words, work, sifted_work, sifted_nodes;
   uint32_t n_levels, n_labels, sifting_failures, n_reorderings, n_laps;
   uint16_t has_won, may_have_error;
-  double merged, sifted_log2, score[MAX_LAPS];
+  double sifted_log2, score[MAX_LAPS];
+  double merged; /* 0 in the files of version 1.2.0, where it is a score that no search reaches */
   uint32_t cell[];
 };
 

@@ -94,56 +94,6 @@ end:
   od
 }
 """
-JOBS = """/* Users hand jobs to a spooler, which keeps them in slots. A free slot keeps its last job, and a cancellation
- * carries whatever the user's variables held. */
-#define USERS 3
-#define SLOTS 3
-mtype = { submit, cancel, taken, dropped, refused };
-chan spool = [USERS] of { mtype, byte, byte, byte, byte }; /* kind, user, pages, tray, slot */
-chan back[USERS] = [1] of { mtype, byte, byte };           /* kind, slot, pages */
-typedef job { bit used; byte user, pages, tray };
-job slot[SLOTS];
-
-active [USERS] proctype User() {
-  bit queued;
-  byte pages, tray, place, got, count;
-  mtype kind;
-end:
-  do
-  :: atomic {
-       if
-       :: !queued -> select (pages : 1 .. 4); select (tray : 0 .. 2); spool!submit, _pid, pages, tray, place
-       :: queued -> spool!cancel, _pid, count, tray, place
-       fi };
-     atomic { back[_pid]?kind, got, count;
-       if
-       :: kind == taken -> queued = 1; place = got
-       :: kind == dropped -> assert(count == pages); queued = 0
-       :: else
-       fi }
-  od
-}
-
-active proctype Spooler() {
-  mtype kind;
-  byte u, p, t, s;
-end:
-  do
-  :: atomic { spool?kind, u, p, t, s;
-       if
-       :: kind == cancel -> assert(slot[s].used && slot[s].user == u && slot[s].tray < 3);
-          slot[s].used = 0; back[u]!dropped, s, slot[s].pages
-       :: kind == submit ->
-          select (s : 0 .. 2);
-          if
-          :: !slot[s].used -> slot[s].used = 1; slot[s].user = u; slot[s].pages = p; slot[s].tray = t;
-             back[u]!taken, s, t
-          :: else -> back[u]!refused, s, p
-          fi
-       fi }
-  od
-}
-"""
 # A reply has a status, and a port only if that is 3. All else that is sent is left over. One more option follows.
 RELAY = """byte status, port, sent_port, sent_status, n; bit is_reply;
 #define SEND(kind) is_reply = kind; sent_status = status; sent_port = port
@@ -265,8 +215,11 @@ def check_the_plain_command_learns_dead_values(t):
 
 @huge
 def check_merged_states_count_as_progress(t):
+    model = "prototype/reach/print-jobs.pml"
+    if not (public.SHARED / model).exists():
+        t.skip(f"there is no {model} among the shared files")
     t.environment.update(CAIRN_CPUS="2", CAIRN_SYMBOLIC="first")
-    answer = t.check(t.file("m.pml", JOBS), "--time", "60")
+    answer = t.check(str(public.SHARED / model), "--time", "60")
     assert answer["engine"] == "symbolic" and answer["sets"]["zeroed"] > 0, answer["sets"]
     assert answer["sets"]["work"] < 8e7, answer["sets"]
 
