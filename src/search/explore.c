@@ -102,8 +102,8 @@ static bool confirm_sets(struct worker *w, struct open_range *range) {
     struct open_range before = *range;
     before.to = t->set[i].from;
     range->from = t->set[i].to;
-    goes_on = store_range(w, &before) &&
-              replace_set(w, range, i, result->n_migrations != migrations);
+    goes_on =
+        store_range(w, &before) && replace_set(w, range, i, result->n_migrations != migrations);
   }
   t->n = 0;
   return goes_on;

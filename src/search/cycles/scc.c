@@ -14,13 +14,13 @@
  * its events have been fired.
  *
  * With fairness, a root also accumulates the conditions that are taken or disabled in its
- * component (fairness.h). Once a state is *surveyed*, those that it disables are known, and each
- * of its events adds those that it takes. Most states are surveyed from the events that the
- * search fires in them. If these do not tell, as under partial order reduction, that takes a
- * second expansion, which waits until the component has all marks. A component with all goals has a weakly fair cycle. Whether it has a strongly fair
- * one, or one that meets the claim's pairs, is decided when it is complete, and whenever the
- * number of states has doubled. At each doubling, the components with all marks are also probed
- * (round_robin.h).
+ * component (fairness.h). Once a state is *surveyed*, those that it disables are known, and
+ * each of its events adds those that it takes. Most states are surveyed from the events that
+ * the search fires in them. If these do not tell, as under partial order reduction, that takes
+ * a second expansion, which waits until the component has all marks. A component with all goals
+ * has a weakly fair cycle. Whether it has a strongly fair one, or one that meets the claim's
+ * pairs, is decided when it is complete, and whenever the number of states has doubled. At each
+ * doubling, the components with all marks are also probed (round_robin.h).
  */
 #include "search/engine.h"
 
@@ -410,7 +410,8 @@ static bool open_scc(struct worker *w) {
   /* keep_going counts one error per complete component */
   d->is_early = !s->options->keep_going;
   if (d->is_early && fair_conditions(s) > 0 && s->shape->claim_scc != NULL)
-    watches_add(&w->watches, (struct watch){.events = WATCH_FIRED, .context = d, .fired = fired});
+    watches_add(&w->watches,
+                (struct watch){.events = WATCH_FIRED, .context = d, .fired = fired});
   return true;
 }
 

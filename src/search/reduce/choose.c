@@ -115,11 +115,12 @@ static void sample_walk(struct worker *w, const struct open *open) {
  *     be open, or it is known to lead to a fully expanded state (queue_proviso.h).
  *
  * A sequential breadth-first search takes the first set, and checks it with the batch
- * (tentative.h). A partition cannot look successors up. It too takes the first set, and returns for another if
- * their owners do not confirm it (parallel/waiting.c). Nor can a search whose store has
- * STORE_DEFERS. It has one successor revisited if that proves old, and ends a chain of revisits
- * with a full expansion. A model whose only possible errors are deadlocks needs no proviso.
- * src/search/reduce/PROOFS.md has the proofs, which also cover searches that delete states.
+ * (tentative.h). A partition cannot look successors up. It too takes the first set, and returns
+ * for another if their owners do not confirm it (parallel/waiting.c). Nor can a search whose
+ * store has STORE_DEFERS. It has one successor revisited if that proves old, and ends a chain
+ * of revisits with a full expansion. A model whose only possible errors are deadlocks needs no
+ * proviso. src/search/reduce/PROOFS.md has the proofs, which also cover searches that delete
+ * states.
  */
 
 static bool checks_later(const struct worker *w) {
