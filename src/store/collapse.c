@@ -115,7 +115,7 @@ static inline bool is_same_tuple(const void *context, uint64_t id) {
 /* Stores the current row. False, and it is not stored, if memory ran out. `end` is the free
  * bucket from index_find(). */
 static bool insert(struct collapse_worker *w, enum relative_result numbered, uint64_t hash,
-                   uint64_t *end) {
+                   union bucket *end) {
   struct store *s = w->base.store;
   uint64_t id = s->tables.tuples.n;
   if (!extra_reserve(&s->extra, id))
@@ -135,7 +135,8 @@ INDEX_INLINE bool put_row(struct collapse_worker *w, struct rows *rows, uint32_t
   struct store *s = w->base.store;
   struct single row = relative_select(&s->tables, &w->row, rows, i);
   enum relative_result numbered = relative_number(&s->tables, &w->row, &row, true, simd);
-  uint64_t *end = NULL, id = INDEX_NONE;
+  union bucket *end = NULL;
+  uint64_t id = INDEX_NONE;
   if (numbered == RELATIVE_NONE)
     return false;
   if (numbered == RELATIVE_FITS)
@@ -249,7 +250,7 @@ static void collapse_guess(struct store_work *work, struct rows *rows, uint32_t 
 INDEX_INLINE uint64_t find_row(struct collapse_worker *w, const struct single *row,
                                uint64_t hash, bool simd) {
   struct store *s = w->base.store;
-  uint64_t *end;
+  union bucket *end;
   if (s->tables.tuples.n == 0 ||
       relative_number(&s->tables, &w->row, row, false, simd) != RELATIVE_FITS)
     return STORE_NONE;

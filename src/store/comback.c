@@ -104,7 +104,9 @@ static struct ts_event event_of(struct comback_worker *worker, const struct rows
     if (rows->parent[k] != rows->parent[i] || other.action != event.action ||
         other.choice != left - 1)
       break;
-    before += index_top(store_hash(s->hash_mask, rows->hash[k])) == index_top(hash) ? 1 : 0;
+    before +=
+        index_top(store_hash(s->hash_mask, rows->hash[k]), false) == index_top(hash, false) ? 1
+                                                                                            : 0;
   }
   event.choice = left;
   if (left > 1) {
@@ -223,7 +225,7 @@ static void look_up(struct comback_worker *worker, struct rows *rows, uint32_t f
   worker->first = from;
   for (uint32_t i = from; i < to; i++) {
     struct sought sought = {worker, i};
-    uint64_t *end;
+    union bucket *end;
     if (i + AHEAD < to)
       index_prefetch(&s->index, store_hash(s->hash_mask, rows->hash[i + AHEAD]));
     worker->bytes = 0;
@@ -283,7 +285,8 @@ static void space_anchors(struct store *s) {
 }
 
 /* Stores row i. False, and it is not stored, if memory ran out. */
-static bool insert(struct comback_worker *worker, uint32_t i, uint64_t hash, uint64_t *end) {
+static bool insert(struct comback_worker *worker, uint32_t i, uint64_t hash,
+                   union bucket *end) {
   struct store *s = worker->base.store;
   struct back_next next;
   uint64_t state = s->back.edges.n;
@@ -308,7 +311,8 @@ static bool put_new(struct comback_worker *worker, uint32_t i) {
   struct store *s = worker->base.store;
   struct rows *rows = worker->rows;
   struct sought sought = {worker, i};
-  uint64_t *end, hash = store_hash(s->hash_mask, rows->hash[i]);
+  union bucket *end;
+  uint64_t hash = store_hash(s->hash_mask, rows->hash[i]);
   uint64_t state = index_find(&s->index, hash, is_fresh_same, &sought, false, &end);
   if (state == INDEX_NONE)
     return insert(worker, i, hash, end);

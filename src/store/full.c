@@ -1,6 +1,6 @@
 /* full.c - the default store: every state is kept in packed form and found by a hash index.
  *
- * With a codec, most states are encoded instead of packed, which is shorter.
+ * With a codec, most states are encoded instead of packed, which is shorter (full/form.h).
  *
  * It consists of the packed states by id (arrays/vectors.h), the index from hashes to ids
  * (index/index.h), and two arrays that exist only if the search needs them: the opaque bits and
@@ -15,15 +15,12 @@
  * The match hook serves the methods of --forget that delete a state once no further event can
  * lead to it: their removals free entries for the new rows of the same batch.
  */
-#include "store/arrays/encoded.h"
-#include "store/arrays/extra.h"
-#include "store/arrays/packer.h"
-#include "store/arrays/vacant.h"
-#include "store/arrays/vectors.h"
+#include "store/full/form.h"
 #include "store/index/batch_probe.h"
 #include "store/store.h"
 
 #include "base/prefetch.h"
+#include "ts/hash.h"
 #include "ts/pack.h"
 
 #include <assert.h>
@@ -31,153 +28,8 @@
 
 #define FULL_BATCH BATCH_PROBE_ROWS /* the most rows that are handled at once */
 
-struct store {
-  struct budget *budget;
-  /* The shape if rows are packed by patching their parents, otherwise NULL. Patching requires
-   * that entries are never reused. */
-  const struct ts_shape *patched;
-  struct pack *pack;
-  struct index index;
-  struct vectors vectors;
-  /* The states with the ids from `first_encoded` on are in `encoded`, as far as that goes. The
-   * others, before and after them, are in `vectors`. */
-  struct encoded *encoded; /* NULL without a codec */
-  uint64_t first_encoded, n_encoded;
-  struct codec *codec;
-  struct full_worker *worker; /* the only one, if there is a codec */
-  bool shares_codec;
-  bool encodes;               /* new states go into `encoded` */
-  uint64_t review_at;         /* the number of states at which that is decided again */
-  uint64_t states, hash_mask; /* states currently stored; the mask for store_hash() */
-  struct extra extra;         /* opaque bits */
-  struct vacant removed;
-  uint32_t row_bytes;  /* buffer bytes per packed row */
-  uint32_t rows;       /* rows that are packed at once */
-  bool draining;       /* the index has been freed, and perhaps the first states */
-  uint64_t work_bytes; /* the memory of all workers */
-};
-
-struct full_worker {
-  struct store_work base;
-  struct packer packer;
-  uint8_t *scratch; /* with a codec: two rows */
-  uint8_t packed[]; /* [rows * row_bytes] */
-};
-
 static inline struct full_worker *worker_of(struct store_work *work) {
   return (struct full_worker *)(void *)work;
-}
-
-/* The number of ids that were given out. */
-static inline uint64_t full_ids(const struct store *s) {
-  return s->vectors.n + s->n_encoded;
-}
-
-static inline bool full_is_encoded(const struct store *s, uint64_t id) {
-  return id - s->first_encoded < s->n_encoded;
-}
-
-/* The index in `vectors` of a state that is not encoded. */
-static inline uint64_t full_vector_of(const struct store *s, uint64_t id) {
-  return id < s->first_encoded ? id : id - s->n_encoded;
-}
-
-/* Tells the packer where to find parents, once no further state is encoded. */
-static inline void full_note_gap(struct full_worker *worker) {
-  worker->packer.gap = worker->base.store->first_encoded;
-  worker->packer.gap_ids = worker->base.store->n_encoded;
-}
-
-enum { FULL_FIRST_REVIEW = 2 * CODEC_SAMPLE };
-
-/* ---- packed or encoded ---- */
-
-/* Decides whether the default store packs its states or encodes them.
- *
- * A packed state has the bits of its types (ts/pack.h), and an encoded one only those that have
- * been seen to vary (ts/codec.h). A store with a codec packs its first states, learns from
- * them, and then encodes. It returns to packing, for good, if the encoding outgrows the packed
- * form, which can omit the zeros of a single state. Stored states keep their form.
- */
-
-enum {
-  REVIEW_EVERY = 4096, /* states */
-  REVIEW_SAMPLE = 16   /* states whose packed size is measured */
-};
-
-/* Writes a stored state to a row, and returns its length. */
-static uint32_t full_restore(const struct store *s, uint64_t id, uint8_t *row) {
-  if (full_is_encoded(s, id))
-    return codec_decode(s->codec, encoded_at(s->encoded, id - s->first_encoded), row);
-  return pack_unrow(s->pack, vectors_at(&s->vectors, full_vector_of(s, id)), row);
-}
-
-/* Whether a stored state equals one that is in the other form: packed if it is encoded, and
- * encoded if it is packed. */
-static bool full_same_across(struct full_worker *worker, uint64_t id,
-                             struct codec_state sought) {
-  const struct store *s = worker->base.store;
-  uint8_t *stored = worker->scratch, *row = stored + pack_stride(s->pack);
-  const uint32_t length = full_is_encoded(s, id) ? pack_unrow(s->pack, sought.at, row)
-                                                 : codec_decode(s->codec, sought, row);
-  return full_restore(s, id, stored) == length && memcmp(stored, row, length) == 0;
-}
-
-static void stop_encoding(struct full_worker *worker) {
-  struct store *s = worker->base.store;
-  codec_abandon(s->codec);
-  s->encodes = false;
-  s->review_at = UINT64_MAX;
-  full_note_gap(worker);
-}
-
-/* True unless the latest states would be clearly shorter if they were packed. */
-static bool encoding_pays(struct full_worker *worker) {
-  const struct store *s = worker->base.store;
-  uint64_t n = 0, bytes = 0;
-  for (; n < REVIEW_SAMPLE && n < full_ids(s); n++) {
-    const uint32_t length = full_restore(s, full_ids(s) - 1 - n, worker->scratch);
-    bytes += pack_row(s->pack, worker->scratch, length, worker->packed);
-  }
-  return n * codec_bytes(s->codec) <= bytes + bytes / 4;
-}
-
-/* The first states are left out: they show processes being started and data being set up. */
-static void learn(struct full_worker *worker) {
-  const struct store *s = worker->base.store;
-  for (uint64_t id = full_ids(s) - CODEC_SAMPLE; id < full_ids(s); id++)
-    codec_observe(s->codec, worker->scratch, full_restore(s, id, worker->scratch));
-  codec_extend(s->codec);
-}
-
-/* Decides in which form to store the next states. `is_offered`: they arrive encoded. */
-static void full_review(struct full_worker *worker, bool is_offered) {
-  struct store *s = worker->base.store;
-  if (!s->encodes && s->shares_codec && !is_offered && codec_phase(s->codec) != CODEC_ABANDONED)
-    return;
-  if (codec_phase(s->codec) == CODEC_LEARNING)
-    learn(worker);
-  if (codec_phase(s->codec) == CODEC_ABANDONED || !encoding_pays(worker)) {
-    stop_encoding(worker);
-    return;
-  }
-  if (!s->encodes)
-    s->first_encoded = full_ids(s);
-  s->encodes = true;
-  s->review_at = full_ids(s) + REVIEW_EVERY;
-}
-
-/* Extends the codec, so that it covers this row. If that is impossible, returns false, and the
- * store goes on without it. */
-static bool full_cover(struct full_worker *worker, const uint8_t *row, uint32_t length) {
-  const struct store *s = worker->base.store;
-  if (!s->shares_codec) {
-    codec_observe(s->codec, row, length);
-    if (codec_extend(s->codec))
-      return true;
-  }
-  stop_encoding(worker);
-  return false;
 }
 
 /* ---- operations on rows ---- */
@@ -323,8 +175,8 @@ static void match_candidates(uint32_t from, const struct chunk *w, uint32_t n, u
 }
 
 /* Like insert(), but into the vacant entry `id`. */
-static bool reuse(struct store *s, uint64_t hash, const struct sought *sought, uint64_t *end,
-                  uint64_t id) {
+static bool reuse(struct store *s, uint64_t hash, const struct sought *sought,
+                  union bucket *end, uint64_t id) {
   if (!index_insert_at(&s->index, hash, id, end)) {
     vacant_add(&s->removed, id);
     return false;
@@ -338,7 +190,7 @@ static bool reuse(struct store *s, uint64_t hash, const struct sought *sought, u
 
 /* The end of insert() for an encoded state. */
 static inline bool insert_encoded(struct store *s, uint64_t hash, struct codec_state state,
-                                  uint64_t *end, uint64_t id) {
+                                  union bucket *end, uint64_t id) {
   if (!encoded_reserve(s->encoded, state.bytes) || !index_insert_at(&s->index, hash, id, end))
     return false;
   encoded_add(s->encoded, state);
@@ -349,7 +201,7 @@ static inline bool insert_encoded(struct store *s, uint64_t hash, struct codec_s
 
 /* Stores the state and sets *ref to its id. False, and nothing changes, if memory ran out. */
 INDEX_INLINE bool insert(struct store *s, uint64_t hash, const struct sought *sought,
-                         uint64_t *end, uint64_t *ref) {
+                         union bucket *end, uint64_t *ref) {
   uint64_t id = full_ids(s);
   uint32_t bytes = sought->state.bytes, reserved = bytes;
   if (__builtin_expect(s->removed.reuses, 0)) {
@@ -374,7 +226,8 @@ INDEX_INLINE bool insert(struct store *s, uint64_t hash, const struct sought *so
 /* Looks up one packed row and inserts it if it is new. False if memory ran out. */
 INDEX_INLINE bool put_row(struct store *s, uint64_t hash, const struct sought *sought,
                           uint8_t *answer, uint64_t *ref, bool simd) {
-  uint64_t *end, id = index_find(&s->index, hash, is_same, sought, simd, &end);
+  union bucket *end;
+  uint64_t id = index_find(&s->index, hash, is_same, sought, simd, &end);
   *answer = id == INDEX_NONE ? STORE_NEW : STORE_OLD;
   *ref = id;
   return id != INDEX_NONE || insert(s, hash, sought, end, ref);
@@ -494,7 +347,8 @@ static void full_confirm(struct store_work *work, struct rows *rows, uint32_t fr
                          uint32_t to) {
   const struct store *s = work->store;
   uint8_t *answer = rows->answer;
-  uint64_t *ref = rows->ref, *end;
+  uint64_t *ref = rows->ref;
+  union bucket *end;
   for (uint32_t i = from; i < to; i++) {
     answer[i] = STORE_NEW;
     if (ref[i] == STORE_NONE && s->index.n_overflow == 0)
@@ -584,6 +438,10 @@ static size_t worker_bytes(const struct store *s) {
          (s->codec == NULL ? 0 : 2 * (size_t)pack_stride(s->pack));
 }
 
+static size_t row_buffer_bytes(const struct store *s) {
+  return s->row == NULL ? 0 : pack_stride(s->pack);
+}
+
 static void full_close(struct store *s) {
   if (!s)
     return;
@@ -594,6 +452,7 @@ static void full_close(struct store *s) {
     encoded_free(s->encoded);
   budget_free(s->budget, BUDGET_STORE, s->encoded, sizeof *s->encoded);
   index_close(&s->index);
+  budget_free(s->budget, BUDGET_STORE, s->row, row_buffer_bytes(s));
   pack_close(s->pack);
   budget_free(s->budget, BUDGET_STORE, s, sizeof *s);
 }
@@ -610,6 +469,26 @@ static bool take_codec(struct store *s, const struct store_config *config) {
   s->review_at = s->shares_codec ? 0 : FULL_FIRST_REVIEW;
   encoded_init(s->encoded, codec_max_bytes(s->codec), s->budget);
   return true;
+}
+
+static bool rehash(void *context, uint64_t id, uint64_t *hash) {
+  const struct store *s = context;
+  if (vacant_has(&s->removed, id))
+    return false;
+  const uint32_t length = full_restore(s, id, s->row);
+  *hash = masked_hash(s, hash_finish(hash_raw(s->hash, s->row, length)));
+  return true;
+}
+
+/* The index is narrow if ids ascend and the states can be hashed again. */
+static bool narrow_index(struct store *s, const struct store_config *config) {
+  if (config->hash == NULL || config->recycles)
+    return true;
+  s->hash = config->hash;
+  s->row = budget_alloc(s->budget, BUDGET_STORE, pack_stride(s->pack));
+  const uint64_t entries = INDEX_NARROW_ENTRIES / MAX_OF(config->scale, 1);
+  index_make_narrow(&s->index, (struct index_widening){entries, rehash, s});
+  return s->row != NULL;
 }
 
 /* Patching is unsafe if the entries of removed states are reused (`recycles`). */
@@ -637,7 +516,7 @@ static struct store *full_open(const struct store_config *config) {
   vectors_init(&s->vectors, pack, s->budget);
   extra_init(&s->extra, s->budget, config->bits);
   if (!vacant_open(&s->removed, &s->vectors, s->budget, config->recycles) ||
-      !take_codec(s, config)) {
+      !take_codec(s, config) || !narrow_index(s, config)) {
     full_close(s);
     return NULL;
   }
@@ -666,7 +545,7 @@ static struct store_work *full_begin(struct store *s) {
 }
 
 static void full_usage(const struct store *s, struct store_usage *usage) {
-  uint64_t rest = sizeof *s + s->work_bytes + vacant_bytes(&s->removed);
+  uint64_t rest = sizeof *s + s->work_bytes + row_buffer_bytes(s) + vacant_bytes(&s->removed);
   *usage = (struct store_usage){.states = s->states, .index = &s->index};
   usage->index_bytes = s->draining ? 0 : index_reserved(&s->index);
   usage->vector_bytes = vectors_reserved(&s->vectors);

@@ -108,13 +108,15 @@ struct store_config {
   /* For STORE_REBUILDS: the model whose events are fired again. If NULL, all states are kept in
    * full. */
   const struct ts *ts;
-  /* The hash function of the rows. If NULL, STORE_ACTIONS is ignored. */
+  /* The hash function of the rows. If NULL, STORE_ACTIONS is ignored, and the index of `full`
+   * is wide. */
   const struct hash *hash;
   struct store_rebuild rebuild;
-  /* For STORE_DEFERS: its disk, which may lack a folder; whether it keeps parent links; and for
-   * tests, unless 0, a divisor of its blocks and tables. */
+  /* For STORE_DEFERS: its disk, which may lack a folder, and whether it keeps parent links. */
   struct disk *disk;
   bool keeps_links;
+  /* For tests, unless 0: divides the blocks and tables of a store with STORE_DEFERS, and the
+   * number of states at which the index of `full` becomes wide. */
   uint32_t scale;
 };
 

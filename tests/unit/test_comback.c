@@ -200,7 +200,7 @@ static bool list_same(const void *context, uint64_t id) {
 static void expect_state_table(const struct example *e, const char *lists) {
   char text[100] = "";
   for (uint32_t h = 1; h <= 4; h++) {
-    uint64_t *end;
+    union bucket *end;
     sprintf(text + strlen(text), "%sh%d:", h > 1 ? " " : "", (int)h);
     index_find(&e->store->index, h * (UINT64_C(1) << 60), list_same, text, false, &end);
   }

@@ -165,7 +165,6 @@ static bool prepare_deferral(struct search *s, struct store_config *config) {
   (void)disk_probe(&s->disk);
   config->disk = &s->disk;
   config->keeps_links = search_keeps_links(s);
-  config->scale = s->options->store.scale;
   return rows_open(&s->resolved, s->shape, s->budget, STORE_DRAIN);
 }
 
@@ -207,6 +206,7 @@ bool search_open_store(struct worker *w, const struct store_kind *kind,
   config.bits = kind->has & STORE_KEEPS_BITS ? s->store_bits : 0;
   config.ts = s->ts;
   config.hash = s->hash;
+  config.scale = s->options->store.scale;
   config.halves = s->halves;
   if (store_defers(kind) && !prepare_deferral(s, &config))
     return false;

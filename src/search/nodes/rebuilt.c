@@ -251,7 +251,8 @@ static void rebuilt_find(struct store_work *work, struct rows *rows, uint32_t fr
   struct store *s = work->store;
   for (uint32_t i = from; i < to; i++) {
     const struct sought sought = {s, rows_at(rows, i), rows->batch.edge[i].length};
-    uint64_t *end, hash = store_hash(s->hash_mask, rows->hash[i]);
+    union bucket *end;
+    uint64_t hash = store_hash(s->hash_mask, rows->hash[i]);
     rows->ref[i] = index_find(&s->index, hash, is_same, &sought, false, &end);
     rows->answer[i] = rows->ref[i] == STORE_NONE ? STORE_NEW : STORE_OLD;
   }

@@ -37,7 +37,7 @@ uint32_t choices_before(struct back *b, const uint8_t *state, uint32_t length,
   uint32_t n = 0;
   while (fire_next(b, state, length, &next, &edge, row) && edge.event.choice < event.choice)
     n += edge.kind != TS_MODEL_ERROR &&
-                 index_top(hash_of(b, row, edge.length)) == index_top(hash)
+                 index_top(hash_of(b, row, edge.length), false) == index_top(hash, false)
              ? 1
              : 0;
   return n;
@@ -54,7 +54,7 @@ uint32_t choices_fire(struct back *b, uint64_t reached, const uint8_t *state, ui
   assert(event.choice > 0);
   struct ts_event next = {event.action, 1};
   struct ts_edge edge;
-  uint64_t *end;
+  union bucket *end;
   uint32_t left = event.choice;
   while (fire_next(b, state, length, &next, &edge, row)) {
     if (edge.kind == TS_MODEL_ERROR ||

@@ -1,12 +1,13 @@
 /* index.c - a hash table of 64-byte buckets that grows in place by any factor. See index.h.
  *
- * A slot holds a tag and an id. A lookup reads one cache line, seldom two, and a matching tag
- * is wrong only once in millions. The table must grow without a second copy of itself and
- * without leaving half of its slots empty. It cannot rehash either, because the store does not
- * know the hash function. So an entry's hash must be recoverable from its slot and position.
+ * A slot holds a tag and an id. A lookup reads one cache line, seldom two. The table must grow
+ * without a second copy of itself and without leaving half of its slots empty. Hashing the
+ * states again at each step would be slow, and not every store can do it. So an entry's hash
+ * must be recoverable from its slot and position.
  *
  * The method is quotienting (Knuth, volume 3, section 6.4, exercise 13; Cleary, Compact hash
- * tables using bidirectional linear probing, 1984), here with any number of buckets:
+ * tables using bidirectional linear probing, 1984), here with any number of buckets. For wide
+ * buckets (bucket.h):
  *   H      the highest 48 bits of the hash
  *   home   floor(H * homes / 2^48): monotone in H
  *   slot   id + 1 in the low id_bits = 12 + floor(log2 homes) bits, above them the
@@ -17,6 +18,11 @@
  * numbers, of which the tag identifies one. The computed bounds of the interval are up to 2 too
  * low, which the spare sixteenth absorbs. As the table grows, the position determines more bits
  * of H, so tags get shorter and ids may get longer.
+ *
+ * For narrow buckets, H has 31 bits, id_bits = 5 + floor(log2 homes) and T = 40 - id_bits, so
+ * the same bound holds with 35 in place of 52. Among n entries, a lookup meets a wrong one with
+ * its H with a probability of n / 2^31. Before that gets costly the index becomes wide, once
+ * and for good, for which the store must hash all its states again.
  *
  * Invariants: (1) the used slots of a bucket come first; (2) all buckets from an entry's home
  * up to its own bucket, exclusive, are full; (3) all buckets within reach of an overflow entry
@@ -47,8 +53,8 @@
  * buffer.
  *
  * While the sweep is at p, the new homes lie between those of the old homes p - 14 and p + 1.
- * This window has fewer than 64 buckets, whose used slots are counted in a small ring. When a
- * bucket leaves the window, its unused slots are cleared. So each cache line of the table is
+ * This window has fewer than 64 buckets, whose used slots are counted in a small ring. A bucket
+ * is cleared when it enters the window. So each cache line of the table is
  * read once and written once.
  */
 
@@ -64,7 +70,7 @@ struct sweep {
   uint32_t id_bits;
   unsigned __int128 width;
   uint64_t front;          /* entries of the buckets below this wait in the buffer */
-  uint64_t low, end;       /* the window of buckets being filled */
+  uint64_t low;            /* the first bucket of the window that is being filled */
   uint64_t overflow;       /* counted by a dry run, which moves nothing */
   uint8_t fill[GROW_RING]; /* used slots of bucket b, at b modulo GROW_RING */
 };
@@ -78,45 +84,31 @@ static void start_sweep(struct sweep *s, struct index *index, const struct index
                       .id_bits = old->id_bits,
                       .width = old->width,
                       .front = MIN_OF(front, buckets),
-                      .low = index->homes + PLACE_SPARE,
-                      .end = index->homes + PLACE_SPARE};
+                      .low = index->homes + PLACE_SPARE};
   assert(s->front <= GROW_FRONT);
 }
 
-/* Slides the window down to [low, end), clearing the unused slots of the buckets that it
- * leaves. */
-static inline void move_window(struct sweep *s, uint64_t low, uint64_t end, bool dry) {
-  while (s->end > end) {
-    bool opened = s->end-- > s->low;
-    uint64_t *bucket = s->index->bucket[s->end];
-    uint32_t used = opened ? s->fill[s->end % GROW_RING] : 0;
-    for (uint32_t i = used; !dry && i < INDEX_SLOTS; i++)
-      bucket[i] = 0;
-    s->low = opened ? s->low : s->end;
-  }
-  while (s->low > low)
+/* Slides the window down to this bucket, clearing the buckets that it takes in or skips. */
+static inline void move_window(struct sweep *s, uint64_t low, bool dry) {
+  while (s->low > low) {
     s->fill[--s->low % GROW_RING] = 0;
-  assert(s->end - s->low <= GROW_RING);
-}
-
-/* An exclusive upper bound on the new buckets of the entries in old buckets up to p. */
-static inline uint64_t end_of(const struct sweep *s, uint64_t p) {
-  if (p + 1 >= s->homes)
-    return s->index->homes + PLACE_SPARE;
-  return index_home(s->index, place_min_top(s->width, p + 1) + 2) + INDEX_REACH;
+    if (!dry)
+      s->index->bucket[s->low] = (union bucket){};
+  }
 }
 
 /* Places an entry whose new home is full. `id_part` is its id + 1. */
 static void sweep_collision(struct sweep *s, uint64_t home, uint64_t top, uint64_t id_part,
                             bool dry) {
-  assert(s->fill[home % GROW_RING] == INDEX_SLOTS);
   struct index *index = s->index;
+  const uint32_t slots = bucket_slots(index->narrow);
+  assert(s->fill[home % GROW_RING] == slots);
   for (uint32_t reach = 1; reach < INDEX_REACH; reach++) {
     uint8_t *fill = &s->fill[(home + reach) % GROW_RING];
-    if (*fill == INDEX_SLOTS)
+    if (*fill == slots)
       continue;
     if (!dry)
-      index->bucket[home + reach][*fill] = top << index->id_bits | id_part;
+      place_set(index, (struct place){home + reach, *fill}, top << index->id_bits | id_part);
     (*fill)++;
     return;
   }
@@ -128,42 +120,52 @@ static void sweep_collision(struct sweep *s, uint64_t home, uint64_t top, uint64
 
 /* Moves the entries of old bucket p. The loop works on local copies of the layout, because the
  * compiler must assume that a write to a bucket could change the original. */
-static inline void sweep_bucket(struct sweep *s, uint64_t p, bool dry) {
-  uint64_t slot[INDEX_SLOTS], id_mask = (UINT64_C(1) << s->id_bits) - 1;
-  uint64_t base = place_base(s->width, p);
-  const struct index to = {.homes = s->index->homes, .bucket = s->index->bucket};
-  uint32_t old_bits = s->id_bits, new_bits = s->index->id_bits;
-  memcpy(slot, s->index->bucket[p], sizeof slot);
-  move_window(s, index_home(&to, base), end_of(s, p), dry);
-  for (uint32_t i = 0; i < INDEX_SLOTS && slot[i] != 0; i++) {
-    uint64_t top = place_top(slot[i], old_bits, base), home = index_home(&to, top);
+INDEX_INLINE void sweep_bucket(struct sweep *s, uint64_t p, bool dry, bool narrow) {
+  const union bucket from = s->index->bucket[p];
+  const uint64_t id_mask = (UINT64_C(1) << s->id_bits) - 1, base = place_base(s->width, p);
+  const struct index to = {
+      .homes = s->index->homes, .bucket = s->index->bucket, .narrow = narrow};
+  const uint32_t old_bits = s->id_bits, new_bits = s->index->id_bits;
+  assert(index_home(&to, base) >= p);
+  move_window(s, index_home(&to, base), dry);
+  for (uint32_t i = 0, n = bucket_used(&from, narrow); i < n; i++) {
+    const uint64_t slot = bucket_get(&from, i, narrow);
+    const uint64_t top = place_top(slot, old_bits, base, narrow), home = index_home(&to, top);
+    assert(home >= s->low && home + INDEX_REACH <= s->low + GROW_RING);
     uint8_t *fill = &s->fill[home % GROW_RING], used = *fill;
-    if (__builtin_expect(used == INDEX_SLOTS, 0)) {
-      sweep_collision(s, home, top, slot[i] & id_mask, dry);
+    if (__builtin_expect(used == bucket_slots(narrow), 0)) {
+      sweep_collision(s, home, top, slot & id_mask, dry);
       continue;
     }
     *fill = used + 1;
     if (!dry)
-      to.bucket[home][used] = top << new_bits | (slot[i] & id_mask);
+      bucket_set(&to.bucket[home], used, top << new_bits | (slot & id_mask), narrow);
   }
 }
 
+/* The loop is compiled for each form. */
 static void sweep_down(struct sweep *s, bool dry) {
-  for (uint64_t p = s->homes + PLACE_SPARE; p-- > s->front;)
-    sweep_bucket(s, p, dry);
+  for (uint64_t p = s->homes + PLACE_SPARE; p-- > s->front;) {
+    if (s->index->narrow)
+      sweep_bucket(s, p, dry, true);
+    else
+      sweep_bucket(s, p, dry, false);
+  }
 }
 
 /* Moves the entries of the first buckets, which must all be read before any is written. */
 static void sweep_front(struct sweep *s) {
-  struct index_overflow waiting[GROW_FRONT * INDEX_SLOTS];
+  struct index_overflow waiting[GROW_FRONT * BUCKET_NARROW_SLOTS];
   uint32_t n = 0;
   uint64_t id_mask = (UINT64_C(1) << s->id_bits) - 1;
   for (uint64_t p = 0; p < s->front; p++) {
-    uint64_t *bucket = s->index->bucket[p];
-    for (uint32_t i = 0; i < INDEX_SLOTS && bucket[i] != 0; i++)
+    for (uint32_t i = 0, used = place_used(s->index, p); i < used; i++) {
+      const uint64_t slot = place_get(s->index, (struct place){p, i});
       waiting[n++] = (struct index_overflow){
-          place_top(bucket[i], s->id_bits, place_base(s->width, p)), (bucket[i] & id_mask) - 1};
-    memset(bucket, 0, sizeof *s->index->bucket);
+          place_top(slot, s->id_bits, place_base(s->width, p), s->index->narrow),
+          (slot & id_mask) - 1};
+    }
+    s->index->bucket[p] = (union bucket){};
   }
   for (uint32_t i = 0; i < n; i++) {
     if (!place_put(s->index, waiting[i].top, waiting[i].id))
@@ -177,7 +179,7 @@ static void spread(struct index *index, const struct index *old) {
   struct sweep s;
   start_sweep(&s, index, old);
   sweep_down(&s, false);
-  move_window(&s, s.front, s.front, false);
+  move_window(&s, s.front, false);
   sweep_front(&s);
   place_retry_overflow(index);
 }
@@ -196,7 +198,7 @@ static bool prepare_overflow(struct index *index, uint64_t homes) {
     place_set_homes(&next, homes);
     start_sweep(&s, &next, index);
     sweep_down(&s, true);
-    n += s.overflow + s.front * INDEX_SLOTS;
+    n += s.overflow + s.front * bucket_slots(index->narrow);
   }
   return place_reserve_overflow(index, n);
 }
@@ -207,30 +209,67 @@ static uint64_t grow_round_size(uint64_t bytes) {
                              : (bytes + GROW_PAGE - 1) / GROW_PAGE * GROW_PAGE;
 }
 
-/* Grows the table to about this size. False if the step is too small or too large, or memory
- * ran out; then either nothing has changed or entries were lost (index->lost). An index that
- * has lost an entry grows no more. */
-static bool grow_to(struct index *index, uint64_t bytes) {
-  if (index->lost > 0)
+static uint64_t homes_in(uint64_t bytes) {
+  return grow_round_size(bytes) / sizeof(union bucket) - PLACE_SPARE;
+}
+
+/* Resizes the table to this many homes of this form, without moving entries. */
+static bool resize_table(struct index *index, uint64_t homes, bool narrow) {
+  uint64_t bytes = place_bytes(homes);
+  union bucket *bucket = budget_remap(index->budget, index->purpose, index->bucket,
+                                      place_bytes(index->homes), bytes, bytes >= BUDGET_HUGE);
+  if (!bucket)
     return false;
-  bytes = grow_round_size(bytes);
-  uint64_t homes = bytes / sizeof *index->bucket - PLACE_SPARE;
-  /* Refuse steps for which the buffer or the ring would be too small. */
+  index->bucket = bucket;
+  index->narrow = narrow;
+  place_set_homes(index, homes);
+  return true;
+}
+
+/* Grows the table and keeps its form. False if the step is too small or too large for the
+ * buffer and the ring, or memory ran out. */
+static bool sweep_to(struct index *index, uint64_t homes) {
   if (homes < index->homes + index->homes / 16 || homes > 3 * index->homes ||
       !prepare_overflow(index, homes))
     return false;
-  void *memory = budget_remap(index->budget, index->purpose, index->bucket,
-                              place_bytes(index->homes), bytes, bytes >= BUDGET_HUGE);
-  if (!memory)
+  const struct index old = *index;
+  if (!resize_table(index, homes, index->narrow))
     return false;
-  struct index old = *index;
-  index->bucket = memory;
-  place_set_homes(index, homes);
   spread(index, &old);
-  if (index->lost > 0)
-    index->grow_at = 0;
-  assert(index->entries + index->lost == old.entries);
-  return index->lost == 0;
+  return true;
+}
+
+/* ---- widening ---- */
+
+static bool is_due_to_widen(const struct index *index) {
+  return index->narrow && index->grow_at >= index->widening.entries;
+}
+
+/* Grows a narrow table into a wide one, and enters the ids below `ids` again. It takes some at
+ * a time, so that their cache misses overlap. False if memory ran out. */
+static bool widen_to(struct index *index, uint64_t homes, uint64_t ids) {
+  enum { CHUNK = 64 };
+  const uint64_t old_bytes = place_bytes(index->homes);
+  if (!resize_table(index, homes, false))
+    return false;
+  memset(index->bucket, 0, old_bytes);
+  index->n_overflow = 0;
+  for (uint64_t id = 0; id < ids;) {
+    struct index_overflow entry[CHUNK];
+    uint32_t n = 0;
+    for (uint64_t hash; n < CHUNK && id < ids; id++) {
+      if (!index->widening.rehash(index->widening.context, id, &hash))
+        continue;
+      index_prefetch(index, hash);
+      entry[n++] = (struct index_overflow){index_top(hash, false), id};
+    }
+    for (uint32_t i = 0; i < n; i++) {
+      if (!place_put(index, entry[i].top, entry[i].id) &&
+          !place_displace(index, entry[i].top, entry[i].id))
+        place_add_overflow(index, entry[i].top, entry[i].id);
+    }
+  }
+  return true;
 }
 
 /* ---- the table ---- */
@@ -260,19 +299,49 @@ void index_close(struct index *index) {
   *index = (struct index){0};
 }
 
+void index_make_narrow(struct index *index, struct index_widening widening) {
+  assert(index->entries == 0);
+  assert(widening.entries <= INDEX_NARROW_ENTRIES);
+  index->narrow = true;
+  index->widening = widening;
+  place_set_homes(index, index->homes);
+}
+
+/* The size from which the next step grows. If that widens the table, it is the size of a wide
+ * one with the same capacity. */
+static uint64_t present_size(const struct index *index) {
+  const uint64_t bytes = place_bytes(index->homes);
+  return is_due_to_widen(index) ? bytes / 7 * 11 : bytes;
+}
+
 /* The preferred size after the next growth step. */
-static uint64_t next_size(const struct index *index, uint64_t bytes) {
+static uint64_t next_size(const struct index *index) {
+  const uint64_t bytes = present_size(index);
   bool twice = bytes >= INDEX_DOUBLE_FROM && (bytes < INDEX_DOUBLE_TO || bytes < index->ample);
   return index->tight ? bytes / 6 * 7 : twice ? 2 * bytes : bytes / 4 * 5;
 }
 
 uint64_t index_bytes_for(const struct index *index, uint64_t entries) {
   struct index then = *index;
-  while (then.grow_at < entries)
-    place_set_homes(&then, grow_round_size(next_size(index, place_bytes(then.homes))) /
-                                   sizeof *index->bucket -
-                               PLACE_SPARE);
+  while (then.grow_at < entries) {
+    const uint64_t homes = homes_in(next_size(&then));
+    then.narrow = then.narrow && !is_due_to_widen(&then);
+    place_set_homes(&then, homes);
+  }
   return place_bytes(then.homes);
+}
+
+/* Grows the table to about this size, before `id` is added. If it fails, either nothing has
+ * changed or entries were lost (index->lost). An index that has lost an entry grows no more. */
+static bool grow_to(struct index *index, uint64_t bytes, uint64_t id) {
+  [[maybe_unused]] const uint64_t entries = index->entries;
+  if (index->lost > 0 || !(is_due_to_widen(index) ? widen_to(index, homes_in(bytes), id)
+                                                  : sweep_to(index, homes_in(bytes))))
+    return false;
+  if (index->lost > 0)
+    index->grow_at = 0;
+  assert(index->entries + index->lost == entries);
+  return index->lost == 0;
 }
 
 /* Raises the capacity. The table grows by a quarter; it doubles at sizes where memory is still
@@ -280,8 +349,8 @@ uint64_t index_bytes_for(const struct index *index, uint64_t entries) {
  * 1/15, and failing that it fills up to 15/16. False if nothing helps. An index that `lost`
  * entries for lack of memory during a sweep cannot be helped. */
 static bool raise_capacity(struct index *index, uint64_t id) {
-  uint64_t bytes = place_bytes(index->homes), full = index->homes * INDEX_SLOTS / 16 * 15;
-  if (grow_to(index, next_size(index, bytes)) || grow_to(index, bytes / 15 * 16))
+  const uint64_t full = index->homes * bucket_slots(index->narrow) / 16 * 15;
+  if (grow_to(index, next_size(index), id) || grow_to(index, present_size(index) / 15 * 16, id))
     return true;
   if (index->lost > 0 || index->entries >= full || (id + 1) >> index->id_bits)
     return false;
@@ -292,11 +361,11 @@ static bool raise_capacity(struct index *index, uint64_t id) {
 
 bool index_insert(struct index *index, uint64_t hash, uint64_t id) {
   assert(id != INDEX_NONE);
-  uint64_t top = index_top(hash);
   while (index->entries >= index->grow_at || (id + 1) >> index->id_bits) {
     if (!raise_capacity(index, id))
       return false;
   }
+  const uint64_t top = index_top(hash, index->narrow);
   if (!place_put(index, top, id) && !place_displace(index, top, id)) {
     if (!place_reserve_overflow(index, index->n_overflow + 1))
       return false;
@@ -310,24 +379,24 @@ bool index_insert(struct index *index, uint64_t hash, uint64_t id) {
  * id when it starts to keep that state in full. */
 bool index_rename(struct index *index, uint64_t hash, uint64_t id, uint64_t to) {
   assert(id != INDEX_NONE);
-  uint64_t top = index_top(hash), home = index_home(index, top);
+  uint64_t top = index_top(hash, index->narrow), home = index_home(index, top);
   uint64_t slot = place_slot(index, top, id);
   if (((id + 1) | (to + 1)) >> index->id_bits)
     return false;
   for (uint64_t p = home; p < home + INDEX_REACH; p++) {
-    for (uint32_t i = 0; i < INDEX_SLOTS; i++) {
-      if (index->bucket[p][i] != slot)
+    for (struct place at = {p, 0}; at.i < bucket_slots(index->narrow); at.i++) {
+      if (place_get(index, at) != slot)
         continue;
       if (to != INDEX_NONE) {
-        index->bucket[p][i] = place_slot(index, top, to);
+        place_set(index, at, place_slot(index, top, to));
         return true;
       }
       index->entries--;
-      place_free_slot(index, p, &index->bucket[p][i]);
+      place_free_slot(index, at);
       place_retry_overflow(index);
       return true;
     }
-    if (!place_is_full(index->bucket[p]))
+    if (!place_is_full(index, p))
       return false;
   }
   for (uint64_t i = 0; i < index->n_overflow; i++) {
@@ -346,8 +415,8 @@ bool index_rename(struct index *index, uint64_t hash, uint64_t id, uint64_t to) 
 bool index_each(const struct index *index, bool (*visit)(void *context, uint64_t id),
                 void *context) {
   for (uint64_t p = 0; p < index->homes + PLACE_SPARE; p++) {
-    for (uint32_t i = 0; i < INDEX_SLOTS && index->bucket[p][i] != 0; i++) {
-      if (!visit(context, place_id(index, index->bucket[p][i])))
+    for (uint32_t i = 0; i < place_used(index, p); i++) {
+      if (!visit(context, place_id(index, place_get(index, (struct place){p, i}))))
         return false;
     }
   }
@@ -361,20 +430,20 @@ bool index_each(const struct index *index, bool (*visit)(void *context, uint64_t
 /* The length of the run of full buckets just before bucket p, up to INDEX_REACH + 1. */
 static uint64_t full_before(const struct index *index, uint64_t p) {
   uint64_t n = 0;
-  while (n < p && n <= INDEX_REACH && place_is_full(index->bucket[p - n - 1]))
+  while (n < p && n <= INDEX_REACH && place_is_full(index, p - n - 1))
     n++;
   return n;
 }
 
 static const char *check_bucket(const struct index *index, uint64_t p) {
-  uint32_t used = place_used(index->bucket[p]);
+  uint32_t used = place_used(index, p);
   uint64_t full = full_before(index, p);
-  for (uint32_t i = used; i < INDEX_SLOTS; i++) {
-    if (index->bucket[p][i] != 0)
+  for (uint32_t i = 0; i < bucket_slots(index->narrow); i++) {
+    if ((place_get(index, (struct place){p, i}) != 0) != (i < used))
       return "index: a used slot follows a free one";
   }
   for (uint32_t i = 0; i < used; i++) {
-    uint64_t home = place_home(index, p, i);
+    uint64_t home = place_home(index, (struct place){p, i});
     if (home > p || p - home >= INDEX_REACH)
       return "index: an entry is out of reach of its home";
     if (p - home > full)
@@ -389,7 +458,7 @@ const char *index_check(const struct index *index) {
     const char *broken = check_bucket(index, p);
     if (broken)
       return broken;
-    found += place_used(index->bucket[p]);
+    found += place_used(index, p);
   }
   for (uint64_t i = 0; i < index->n_overflow; i++) {
     uint64_t home = index_home(index, index->overflow[i].top);
@@ -414,19 +483,6 @@ void index_save(const struct index *index, struct sink *sink) {
   sink_put(sink, index->bucket, place_bytes(index->homes));
 }
 
-/* Resizes the table to this many homes, without moving entries. */
-static bool resize_table(struct index *index, uint64_t homes) {
-  uint64_t bytes = place_bytes(homes);
-  uint64_t(*bucket)[INDEX_SLOTS] =
-      budget_remap(index->budget, index->purpose, index->bucket, place_bytes(index->homes),
-                   bytes, bytes >= BUDGET_HUGE);
-  if (!bucket)
-    return false;
-  index->bucket = bucket;
-  place_set_homes(index, homes);
-  return true;
-}
-
 static bool load_overflow(struct index *index, struct sink *sink) {
   uint64_t n = sink_take_count(sink, SAVE_MAX_COUNT),
            capacity = sink_take_count(sink, SAVE_MAX_COUNT);
@@ -446,14 +502,20 @@ static bool load_overflow(struct index *index, struct sink *sink) {
   return sink_is_ok(sink);
 }
 
+/* The table keeps the form in which it was saved, which its id_bits tell. */
 bool index_load(struct index *index, struct sink *sink) {
   sink_section(sink, "index");
-  uint64_t homes = sink_take_count(sink, SAVE_MAX_COUNT);
+  const uint64_t homes = sink_take_count(sink, SAVE_MAX_COUNT),
+                 id_bits = sink_take_number(sink);
   if (homes < index->homes)
     sink_refuse(sink, "has an index without a table");
-  if (!sink_is_ok(sink) || !resize_table(index, homes))
+  if (!sink_is_ok(sink))
     return false;
-  sink_expect(sink, index->id_bits, "has an index of another form");
+  const bool narrow = index->narrow && id_bits == place_id_bits(homes, true) && id_bits < 32;
+  if (id_bits != place_id_bits(homes, narrow))
+    sink_refuse(sink, "has an index of another form");
+  if (!sink_is_ok(sink) || !resize_table(index, homes, narrow))
+    return false;
   index->entries = sink_take_number(sink);
   index->grow_at = sink_take_number(sink);
   index->lost = sink_take_number(sink);

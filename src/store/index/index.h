@@ -14,21 +14,17 @@
 
 #include <assert.h>
 
-/* Marks functions that compare a whole bucket with vector instructions. They may be called only
- * if index->simd is set. */
-#if defined(__x86_64__)
-#include <immintrin.h>
-#define INDEX_SIMD __attribute__((target("avx2,bmi,bmi2")))
-#else
-#define INDEX_SIMD
-#endif
-
-#define INDEX_INLINE static inline __attribute__((always_inline))
+/* A narrow index of this many entries finds a wrong one in an eighth of its failing lookups. */
+#define INDEX_NARROW_ENTRIES (UINT64_C(1) << 28)
 
 /* Starts with one page. `skewed` says that hashes may be far from uniform, which makes growing
  * slower and can fill the overflow list. False if the budget is exhausted. */
 bool index_open(struct index *, struct budget *, enum budget_purpose, bool skewed);
 void index_close(struct index *);
+
+/* Makes an empty index narrow, so that it takes a third less memory. Entries must then be added
+ * in the order of their ids, and not be renamed. */
+void index_make_narrow(struct index *, struct index_widening);
 
 /* Bytes taken from the budget. */
 uint64_t index_reserved(const struct index *);
@@ -62,73 +58,44 @@ bool index_each(const struct index *, bool (*visit)(void *context, uint64_t id),
 
 /* Prefetches the bucket `reach` after the home. */
 static inline void index_prefetch_at(const struct index *index, uint64_t hash, uint32_t reach) {
-  prefetch_read(index->bucket[index_home(index, index_top(hash)) + reach]);
+  prefetch_read(&index->bucket[index_home(index, index_top(hash, index->narrow)) + reach]);
 }
 
 static inline void index_prefetch(const struct index *index, uint64_t hash) {
   index_prefetch_at(index, hash, 0);
 }
 
-#if defined(__x86_64__)
-/* Bit i is set if slot i has the tag of `want`, or is free and that tag is 0. */
-INDEX_SIMD static inline uint32_t index_hits_simd(const uint64_t *bucket, uint64_t want,
-                                                  uint32_t id_bits) {
-  const __m256i wanted = _mm256_set1_epi64x((long long)want), zero = _mm256_setzero_si256();
-  const __m128i shift = _mm_cvtsi32_si128((int)id_bits);
-  __m256i low = _mm256_load_si256((const __m256i *)(const void *)bucket);
-  __m256i high = _mm256_load_si256((const __m256i *)(const void *)(bucket + 4));
-  low = _mm256_cmpeq_epi64(_mm256_srl_epi64(_mm256_xor_si256(low, wanted), shift), zero);
-  high = _mm256_cmpeq_epi64(_mm256_srl_epi64(_mm256_xor_si256(high, wanted), shift), zero);
-  return (uint32_t)_mm256_movemask_pd(_mm256_castsi256_pd(low)) |
-         (uint32_t)_mm256_movemask_pd(_mm256_castsi256_pd(high)) << 4;
-}
-#endif
-
-/* A bit for each slot of the bucket that may hold an entry with the tag of `want`. Free slots
- * may be included; they follow the used ones and yield the id INDEX_NONE. `simd` must be a
- * constant; it selects the vector version. */
-INDEX_INLINE uint32_t index_hits(const uint64_t *bucket, uint64_t want, uint32_t id_bits,
-                                 bool simd) {
-#if defined(__x86_64__)
-  if (simd)
-    return index_hits_simd(bucket, want, id_bits);
-#endif
-  (void)simd;
-  uint32_t hits = 0;
-  for (uint32_t i = 0; i < INDEX_SLOTS; i++)
-    hits |= (uint32_t)((bucket[i] ^ want) >> id_bits == 0) << i;
-  return hits;
-}
-
 /* The first id with this hash's tag in the bucket `reach` after the home, or INDEX_NONE. Sets
  * *further if the search must continue in the next bucket. It is branch-free. */
 INDEX_INLINE uint64_t index_peek(const struct index *index, uint64_t hash, uint32_t reach,
                                  bool simd, bool *further) {
-  uint64_t top = index_top(hash), want = top << index->id_bits;
-  const uint64_t *bucket = index->bucket[index_home(index, top) + reach];
-  uint32_t hits = index_hits(bucket, want, index->id_bits, simd);
-  uint32_t first = (uint32_t)__builtin_ctz(hits | 1u << INDEX_SLOTS) % INDEX_SLOTS;
-  *further = !hits & (bucket[INDEX_SLOTS - 1] != 0);
-  return hits ? (bucket[first] ^ want) - 1 : INDEX_NONE;
+  const bool narrow = index->narrow;
+  uint64_t top = index_top(hash, narrow), want = top << index->id_bits;
+  const union bucket *bucket = &index->bucket[index_home(index, top) + reach];
+  uint32_t hits = bucket_hits(bucket, want, index->id_bits, narrow, simd);
+  uint32_t first = (uint32_t)__builtin_ctz(hits | 1u << (bucket_slots(narrow) - 1));
+  *further = !hits & bucket_is_full(bucket, narrow);
+  return hits ? bucket_id(bucket, first, want, narrow) : INDEX_NONE;
 }
 
 /* The id of the entry with this hash for which `same` holds, or INDEX_NONE. In that case *end
  * is the first bucket within reach that is not full, or NULL if there is none. */
 INDEX_INLINE uint64_t index_find(const struct index *index, uint64_t hash,
                                  bool (*same)(const void *, uint64_t id), const void *context,
-                                 bool simd, uint64_t **end) {
-  uint64_t top = index_top(hash), home = index_home(index, top);
+                                 bool simd, union bucket **end) {
+  const bool narrow = index->narrow;
+  uint64_t top = index_top(hash, narrow), home = index_home(index, top);
   uint64_t want = top << index->id_bits;
   *end = NULL;
   for (uint32_t reach = 0; reach < INDEX_REACH; reach++) {
-    uint64_t *bucket = index->bucket[home + reach];
-    for (uint32_t hits = index_hits(bucket, want, index->id_bits, simd); hits;
+    union bucket *bucket = &index->bucket[home + reach];
+    for (uint32_t hits = bucket_hits(bucket, want, index->id_bits, narrow, simd); hits;
          hits &= hits - 1) {
-      uint64_t id = (bucket[__builtin_ctz(hits)] ^ want) - 1;
+      uint64_t id = bucket_id(bucket, (uint32_t)__builtin_ctz(hits), want, narrow);
       if (__builtin_expect(id != INDEX_NONE && same(context, id), 1))
         return id;
     }
-    if (__builtin_expect(bucket[INDEX_SLOTS - 1] == 0, 1)) {
+    if (__builtin_expect(!bucket_is_full(bucket, narrow), 1)) {
       *end = bucket;
       return INDEX_NONE;
     }
@@ -142,11 +109,13 @@ INDEX_INLINE uint64_t index_find(const struct index *index, uint64_t hash,
 
 /* A faster index_insert() after a failed index_find(), given the `end` that it set. */
 static inline bool index_insert_at(struct index *index, uint64_t hash, uint64_t id,
-                                   uint64_t *end) {
+                                   union bucket *end) {
   if (!end || index->entries >= index->grow_at || (id + 1) >> index->id_bits)
     return index_insert(index, hash, id);
-  assert(!place_is_full(end));
-  end[index_used(end)] = index_top(hash) << index->id_bits | (id + 1);
+  const bool narrow = index->narrow;
+  assert(!bucket_is_full(end, narrow));
+  bucket_set(end, bucket_first_free(end, narrow),
+             index_top(hash, narrow) << index->id_bits | (id + 1), narrow);
   index->entries++;
   return true;
 }

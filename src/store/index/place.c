@@ -1,12 +1,13 @@
 /* place.c - places entries in an index whose buckets are full.
  *
- * The load factor is 0.84 before growing by a quarter and 0.672 after, so 8-byte slots cost 9.5
- * to 11.9 bytes per entry. At that load, runs of full buckets are often longer than the reach.
- * An entry without a free slot within reach therefore displaces others towards the end of the
- * run, as in hopscotch hashing (Herlihy, Shavit, Tzafrir, DISC 2008). That fails only where the
- * backlog exceeds 14 buckets, which for a uniform hash has a probability of about e^-37 per
- * bucket. The entry then goes to the overflow list, which a lookup scans when all buckets
- * within reach are full.
+ * The load factor of wide buckets is 0.84 before growing by a quarter and 0.672 after, so they
+ * cost 9.5 to 11.9 bytes per entry. Narrow ones have more slots, and so bear a load of 0.88;
+ * they cost 6.1 to 7.6 bytes. At such loads, runs of full buckets are often longer than the
+ * reach. An entry without a free slot within reach therefore displaces others towards the end
+ * of the run, as in hopscotch hashing (Herlihy, Shavit, Tzafrir, DISC 2008). That fails only
+ * where the backlog exceeds 14 buckets, which for a uniform hash has a probability of about
+ * e^-37 per bucket. The entry then goes to the overflow list, which a lookup scans when all
+ * buckets within reach are full.
  *
  * The sweep that grows the index (index.c) also puts entries that it cannot place at once
  * (about one in a million) on that list, and places them at the end. The list is reserved
@@ -19,13 +20,14 @@
 
 #define PLACE_SEARCH 256u /* buckets after the home that are searched for a free slot */
 
-/* 21/25 is the load of 0.84. */
+/* 21/25 and 22/25 are the loads of 0.84 and 0.88. */
 void place_set_homes(struct index *index, uint64_t homes) {
   assert(homes > 0);
   index->homes = homes;
-  index->id_bits = PLACE_ID_BASE + 63 - (uint32_t)__builtin_clzll(homes);
-  index->width = ((unsigned __int128)1 << (PLACE_TOP + 64)) / homes;
-  index->grow_at = homes * INDEX_SLOTS / 25 * 21;
+  const bool narrow = index->narrow;
+  index->id_bits = place_id_bits(homes, narrow);
+  index->width = ((unsigned __int128)1 << (place_top_bits(narrow) + 64)) / homes;
+  index->grow_at = homes * bucket_slots(narrow) / 25 * (narrow ? 22 : 21);
 }
 
 bool place_reserve_overflow(struct index *index, uint64_t n) {
@@ -53,90 +55,78 @@ void place_add_overflow(struct index *index, uint64_t top, uint64_t id) {
 }
 
 bool place_put(struct index *index, uint64_t top, uint64_t id) {
-  assert(top >> PLACE_TOP == 0);
+  assert(top >> place_top_bits(index->narrow) == 0);
   assert((id + 1) >> index->id_bits == 0);
   uint64_t home = index_home(index, top);
-  for (uint32_t reach = 0; reach < INDEX_REACH; reach++) {
-    uint64_t *bucket = index->bucket[home + reach];
-    if (place_is_full(bucket))
+  for (uint64_t p = home; p < home + INDEX_REACH; p++) {
+    if (place_is_full(index, p))
       continue;
-    bucket[index_used(bucket)] = place_slot(index, top, id);
+    place_set(index, (struct place){p, place_used(index, p)}, place_slot(index, top, id));
     return true;
   }
   return false;
 }
 
-/* Finds a slot after bucket p, in its run of full buckets, whose entry may move back to p. Sets
- * *from to its bucket. NULL if there is none. */
-static uint64_t *find_backward_move(const struct index *index, uint64_t p, uint64_t *from) {
+/* Finds a slot after bucket p, in its run of full buckets, whose entry may move back to p. */
+static bool find_backward_move(const struct index *index, uint64_t p, struct place *from) {
   uint64_t end = index->homes + PLACE_SPARE;
   for (uint64_t q = p + 1; q < end && q - p < INDEX_REACH; q++) {
-    for (uint32_t i = 0; i < INDEX_SLOTS && index->bucket[q][i] != 0; i++) {
-      if (place_home(index, q, i) <= p) {
-        *from = q;
-        return &index->bucket[q][i];
-      }
+    for (uint32_t i = 0, used = place_used(index, q); i < used; i++) {
+      *from = (struct place){q, i};
+      if (place_home(index, *from) <= p)
+        return true;
     }
-    if (!place_is_full(index->bucket[q]))
+    if (!place_is_full(index, q))
       break;
   }
-  return NULL;
+  return false;
 }
 
-/* A lookup stops at the first bucket that is not full, so entries that had passed p are moved
- * back first. The last used slot then fills the hole. */
-void place_free_slot(struct index *index, uint64_t p, uint64_t *hole) {
-  assert(hole >= index->bucket[p] && hole < index->bucket[p] + INDEX_SLOTS);
-  assert(*hole != 0);
-  while (place_is_full(index->bucket[p])) {
-    uint64_t *mover = find_backward_move(index, p, &p);
-    if (!mover)
-      break;
-    *hole = *mover;
-    hole = mover;
-  }
-  uint64_t *last = &index->bucket[p][place_used(index->bucket[p]) - 1];
-  *hole = *last;
-  *last = 0;
+/* A lookup stops at the first bucket that is not full, so entries that had passed the hole are
+ * moved back first. The last used slot then fills the hole. */
+void place_free_slot(struct index *index, struct place hole) {
+  assert(place_get(index, hole) != 0);
+  for (struct place mover;
+       place_is_full(index, hole.p) && find_backward_move(index, hole.p, &mover); hole = mover)
+    place_set(index, hole, place_get(index, mover));
+  const struct place last = {hole.p, place_used(index, hole.p) - 1};
+  place_set(index, hole, place_get(index, last));
+  place_set(index, last, 0);
 }
 
-/* Finds the earliest slot before bucket p whose entry may move forward to p. Sets *from to its
- * bucket. NULL if there is none. */
-static uint64_t *find_forward_move(const struct index *index, uint64_t p, uint64_t *from) {
+/* Finds the earliest slot before bucket p whose entry may move forward to p. */
+static bool find_forward_move(const struct index *index, uint64_t p, struct place *from) {
   assert(p >= PLACE_SPARE);
   for (uint64_t q = p - PLACE_SPARE; q < p; q++) {
-    for (uint32_t i = 0; i < INDEX_SLOTS; i++) {
-      if (place_home(index, q, i) + PLACE_SPARE >= p) {
-        *from = q;
-        return &index->bucket[q][i];
-      }
+    for (uint32_t i = 0; i < bucket_slots(index->narrow); i++) {
+      *from = (struct place){q, i};
+      if (place_home(index, *from) + PLACE_SPARE >= p)
+        return true;
     }
   }
-  return NULL;
+  return false;
 }
 
 /* Finds a free slot further on, and moves entries into it until the hole is within reach. If
  * that fails, the hole is closed again. */
 bool place_displace(struct index *index, uint64_t top, uint64_t id) {
-  assert(place_is_full(index->bucket[index_home(index, top) + PLACE_SPARE]));
+  assert(place_is_full(index, index_home(index, top) + PLACE_SPARE));
   uint64_t home = index_home(index, top), p = home + INDEX_REACH, end = home + PLACE_SEARCH;
   end = MIN_OF(end, index->homes + PLACE_SPARE);
-  while (p < end && place_is_full(index->bucket[p]))
+  while (p < end && place_is_full(index, p))
     p++;
   if (p >= end)
     return false;
-  uint64_t *hole = &index->bucket[p][place_used(index->bucket[p])];
-  while (p - home >= INDEX_REACH) {
-    uint64_t *mover = find_forward_move(index, p, &p);
-    if (!mover) {
-      if (*hole != 0)
-        place_free_slot(index, p, hole);
+  struct place hole = {p, place_used(index, p)};
+  for (struct place mover; hole.p - home >= INDEX_REACH; hole = mover) {
+    if (!find_forward_move(index, hole.p, &mover)) {
+      if (place_get(index, hole) != 0)
+        place_free_slot(index, hole);
       return false;
     }
-    *hole = *mover;
-    hole = mover;
+    place_set(index, hole, place_get(index, mover));
   }
-  *hole = place_slot(index, top, id);
+  place_set(index, hole, place_slot(index, top, id));
   return true;
 }
 

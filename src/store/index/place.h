@@ -6,25 +6,33 @@
 #ifndef CAIRN_STORE_INDEX_PLACE_H
 #define CAIRN_STORE_INDEX_PLACE_H
 
+#include "store/index/bucket.h"
+
 #include "base/budget.h"
 
-#define INDEX_SLOTS 8u  /* per bucket, of eight bytes: one cache line */
 #define INDEX_REACH 15u /* buckets that an entry may be in: its home and the next 14 */
 #define INDEX_NONE  UINT64_MAX
 
-#define PLACE_SPARE   (INDEX_REACH - 1) /* buckets after the last home */
-#define PLACE_TOP     48u               /* bits of H */
-#define PLACE_ID_BASE 12u               /* id_bits minus floor(log2 homes) */
+#define PLACE_SPARE (INDEX_REACH - 1) /* buckets after the last home */
 
 struct index_overflow { /* an entry that found no slot within reach */
   uint64_t top;         /* the kept bits of its hash */
   uint64_t id;
 };
 
+/* What a narrow index needs in order to become wide. */
+struct index_widening {
+  uint64_t entries; /* a table with room for this many is widened when it next grows */
+  /* Computes the hash of entry `id` again. False if that entry was removed. */
+  bool (*rehash)(void *context, uint64_t id, uint64_t *hash);
+  void *context;
+};
+
 struct index {
-  uint64_t (*bucket)[INDEX_SLOTS]; /* `homes` of them, and INDEX_REACH - 1 spare ones */
+  union bucket *bucket; /* `homes` of them, and INDEX_REACH - 1 spare ones */
   uint64_t homes;
   uint32_t id_bits; /* low bits of a slot: id + 1, 0 if free; above them the tag */
+  bool narrow;      /* the form of the buckets */
   bool simd;        /* the processor has the instructions for INDEX_SIMD */
   bool skewed;      /* the hashes may be far from uniform */
   uint64_t ample;   /* double while smaller than this: more memory, less work */
@@ -35,11 +43,17 @@ struct index {
   uint64_t n_overflow, overflow_capacity;
   struct index_overflow *overflow;
   unsigned __int128 width; /* values of H per home, times 2^64 */
+  struct index_widening widening;
   struct budget *budget;
   enum budget_purpose purpose;
 };
 
-/* Sets the number of homes and the members that depend on it. */
+struct place { /* of a slot */
+  uint64_t p;  /* its bucket */
+  uint32_t i;
+};
+
+/* Sets the number of homes, and the members that depend on it and on the form. */
 void place_set_homes(struct index *, uint64_t homes);
 
 /* Gives the overflow list a capacity of at least n. False if memory ran out. */
@@ -60,27 +74,31 @@ bool place_put(struct index *, uint64_t top, uint64_t id);
  * and puts the entry there. False if that is impossible or the run is too long. */
 bool place_displace(struct index *, uint64_t top, uint64_t id);
 
-/* Frees a slot of bucket p, and moves later entries back to restore invariants 1 and 2. */
-void place_free_slot(struct index *, uint64_t p, uint64_t *hole);
+/* Frees a slot, and moves later entries back to restore invariants 1 and 2. */
+void place_free_slot(struct index *, struct place hole);
 
-/* H: the highest 48 bits of a hash. The index ignores the rest. */
-static inline uint64_t index_top(uint64_t hash) {
-  return hash >> 16;
+/* The bits of H. */
+static inline uint32_t place_top_bits(bool narrow) {
+  return narrow ? 31 : 48;
+}
+
+static inline uint32_t place_id_bits(uint64_t homes, bool narrow) {
+  return (narrow ? 5u : 12u) + 63 - (uint32_t)__builtin_clzll(homes);
+}
+
+/* H: the highest bits of a hash. The index ignores the rest. */
+static inline uint64_t index_top(uint64_t hash, bool narrow) {
+  return hash >> (64 - place_top_bits(narrow));
 }
 
 static inline uint64_t index_home(const struct index *index, uint64_t top) {
-  return (uint64_t)((unsigned __int128)(top << 16) * index->homes >> 64);
-}
-
-/* The number of used slots in a bucket that is not full. */
-static inline uint32_t index_used(const uint64_t *bucket) {
-  uint32_t used = bucket[3] != 0 ? 4 : 0;
-  used += bucket[used + 1] != 0 ? 2 : 0;
-  return used + (bucket[used] != 0 ? 1 : 0);
+  if (index->narrow)
+    return top * index->homes >> place_top_bits(true);
+  return (uint64_t)((unsigned __int128)top * index->homes >> place_top_bits(false));
 }
 
 static inline uint64_t place_bytes(uint64_t homes) {
-  return (homes + PLACE_SPARE) * INDEX_SLOTS * sizeof(uint64_t);
+  return (homes + PLACE_SPARE) * sizeof(union bucket);
 }
 
 /* A lower bound, at most 2 too low, on the H values with this home. */
@@ -94,8 +112,8 @@ static inline uint64_t place_base(unsigned __int128 width, uint64_t p) {
 }
 
 /* Recovers an entry's H from its slot and the place_base() of its bucket. */
-static inline uint64_t place_top(uint64_t slot, uint32_t id_bits, uint64_t base) {
-  uint64_t mask = UINT64_MAX >> id_bits;
+static inline uint64_t place_top(uint64_t slot, uint32_t id_bits, uint64_t base, bool narrow) {
+  uint64_t mask = bucket_slot_mask(narrow) >> id_bits;
   return base + (((slot >> id_bits) - base) & mask);
 }
 
@@ -104,24 +122,29 @@ static inline uint64_t place_id(const struct index *index, uint64_t slot) {
 }
 
 static inline uint64_t place_slot(const struct index *index, uint64_t top, uint64_t id) {
-  return top << index->id_bits | (id + 1);
+  return (top << index->id_bits | (id + 1)) & bucket_slot_mask(index->narrow);
 }
 
-static inline bool place_is_full(const uint64_t *bucket) {
-  return bucket[INDEX_SLOTS - 1] != 0;
+static inline uint64_t place_get(const struct index *index, struct place at) {
+  return bucket_get(&index->bucket[at.p], at.i, index->narrow);
 }
 
-static inline uint32_t place_used(const uint64_t *bucket) {
-  uint32_t used = 0;
-  while (used < INDEX_SLOTS && bucket[used] != 0)
-    used++;
-  return used;
+static inline void place_set(struct index *index, struct place at, uint64_t slot) {
+  bucket_set(&index->bucket[at.p], at.i, slot, index->narrow);
 }
 
-/* The home of slot i in bucket p. */
-static inline uint64_t place_home(const struct index *index, uint64_t p, uint32_t i) {
-  uint64_t top = place_top(index->bucket[p][i], index->id_bits, place_base(index->width, p));
-  return index_home(index, top);
+static inline bool place_is_full(const struct index *index, uint64_t p) {
+  return bucket_is_full(&index->bucket[p], index->narrow);
+}
+
+static inline uint32_t place_used(const struct index *index, uint64_t p) {
+  return bucket_used(&index->bucket[p], index->narrow);
+}
+
+/* The home of the entry in a slot. */
+static inline uint64_t place_home(const struct index *index, struct place at) {
+  return index_home(index, place_top(place_get(index, at), index->id_bits,
+                                     place_base(index->width, at.p), index->narrow));
 }
 
 #endif
