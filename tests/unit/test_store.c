@@ -40,6 +40,7 @@ struct run {
   struct store_work *work;
   uint32_t stride, bits, hash_bits, variants;
   bool recycles;
+  uint32_t narrow_until;  /* unless 0, `full` has a narrow index for about so many states */
   bool sampled;           /* the store is opened with a sample, */
   struct ts_batch sample; /* this one */
   uint64_t random;
@@ -95,13 +96,16 @@ static void draw_sample(struct run *r) {
 }
 
 static struct store_config config_of(const struct run *r) {
-  return (struct store_config){.shape = &r->shapes.shape,
-                               .budget = r->budget,
-                               .bits = r->bits,
-                               .hash_bits = r->hash_bits,
-                               .rebuild.variants = r->variants,
-                               .sample = r->sampled ? &r->sample : NULL,
-                               .recycles = r->recycles};
+  return (struct store_config){
+      .shape = &r->shapes.shape,
+      .budget = r->budget,
+      .bits = r->bits,
+      .hash_bits = r->hash_bits,
+      .rebuild.variants = r->variants,
+      .sample = r->sampled ? &r->sample : NULL,
+      .hash = r->narrow_until > 0 ? r->hash : NULL,
+      .scale = r->narrow_until > 0 ? (uint32_t)(INDEX_NARROW_ENTRIES / r->narrow_until) : 0,
+      .recycles = r->recycles};
 }
 
 static void run_open(struct run *r, const char *kind, uint32_t capacity, uint32_t bits,
@@ -110,6 +114,9 @@ static void run_open(struct run *r, const char *kind, uint32_t capacity, uint32_
   r->hash = hash_open(&r->shapes.shape, 7, r->budget);
   r->kind = store_by_name(kind);
   r->variants = strstr(kind, ":bytes") != NULL ? STORE_BYTES : 0;
+  r->narrow_until = strstr(kind, ":narrow") != NULL   ? INDEX_NARROW_ENTRIES
+                    : strstr(kind, ":widens") != NULL ? 1000
+                                                      : 0;
   r->bits = bits;
   r->hash_bits = hash_bits;
   r->stride = ts_stride(&r->shapes.shape);
@@ -775,7 +782,7 @@ static void tree_tells_of_a_row_once(void **state) {
   run_close(&r);
 }
 
-/* 1.4 x (packed + 8) bytes per state at every moment: reserved memory only ever
+/* 1.4 x (packed + 5.5) bytes per state at every moment: reserved memory only ever
  * jumps when a put asks for some, so looking after each small batch is enough. */
 static void keep_bound(uint32_t bytes, uint64_t most) {
   struct shapes s;
@@ -783,10 +790,10 @@ static void keep_bound(uint32_t bytes, uint64_t most) {
   const struct store_kind *kind = store_by_name("full");
   struct budget *budget = budget_open(limit);
   shapes_bytes(&s, bytes, true);
-  struct store_config config = {.shape = &s.shape, .budget = budget};
+  struct hash *hash = hash_open(&s.shape, 1, budget);
+  struct store_config config = {.shape = &s.shape, .budget = budget, .hash = hash};
   struct store *store = kind->open(&config);
   struct store_work *work = kind->begin(store);
-  struct hash *hash = hash_open(&s.shape, 1, budget);
   uint32_t stride = ts_stride(&s.shape);
   struct ts_edge edge[ROWS];
   uint8_t *row = calloc(ROWS, stride), answer[ROWS];
@@ -812,8 +819,8 @@ static void keep_bound(uint32_t bytes, uint64_t most) {
   }
   assert_int_equal(usage.reserved, budget_used(budget, BUDGET_STORE));
   print_message("%u bytes packed: at most %.2f bytes per state, allowed %.2f\n", bytes, worst,
-                1.4 * (bytes + 8));
-  assert_true(worst <= 1.4 * (bytes + 8));
+                1.4 * (bytes + 5.5));
+  assert_true(worst <= 1.4 * (bytes + 5.5));
   if (bytes == 5)
     assert_null(kind->check(work));
   kind->end(work);
@@ -920,7 +927,8 @@ static void fill_index(struct index *index, struct budget *budget, uint64_t n) {
 }
 
 INDEX_SIMD static uint64_t find_simd(const struct index *index, uint64_t id, uint64_t *peeked) {
-  uint64_t *end, hash = mixed(id);
+  union bucket *end;
+  uint64_t hash = mixed(id);
   bool further = true;
   for (uint32_t reach = 0; further && reach < INDEX_REACH; reach++)
     *peeked = index_peek(index, hash, reach, true, &further);
@@ -929,7 +937,8 @@ INDEX_SIMD static uint64_t find_simd(const struct index *index, uint64_t id, uin
 
 /* Entry `id` is found, with and without SIMD instructions. */
 static void expect_entry(const struct index *index, uint64_t id) {
-  uint64_t *end, plain = INDEX_NONE, wide = INDEX_NONE, hash = mixed(id);
+  union bucket *end;
+  uint64_t plain = INDEX_NONE, wide = INDEX_NONE, hash = mixed(id);
   bool further = true;
   assert_int_equal(index_find(index, hash, is_it, &id, false, &end), id);
   for (uint32_t reach = 0; further && reach < INDEX_REACH; reach++)
@@ -940,18 +949,31 @@ static void expect_entry(const struct index *index, uint64_t id) {
   assert_int_equal(wide, plain);
 }
 
-static void index_grows_through_all_sizes(void **state) {
-  (void)state;
+/* Counts its calls in *context. */
+static bool rehash_mixed(void *context, uint64_t id, uint64_t *hash) {
+  ++*(uint64_t *)context;
+  *hash = mixed(id);
+  return true;
+}
+
+/* The index is narrow up to about `narrow_until` entries, unless that is 0. After each step, it
+ * is whole and has the size that was predicted. Returns the number of recomputed hashes. */
+static uint64_t grow_through_all_sizes(uint64_t narrow_until) {
   struct budget *budget = budget_open(limit);
   struct index index;
-  uint64_t checked = 0;
+  uint64_t checked = 0, rehashed = 0;
   assert_true(index_open(&index, budget, BUDGET_STORE, false));
+  if (narrow_until > 0)
+    index_make_narrow(&index, (struct index_widening){narrow_until, rehash_mixed, &rehashed});
+  const struct index empty = index;
   for (uint64_t id = 0; id < 700000; id++) {
     uint64_t homes = index.homes;
     assert_true(index_insert(&index, mixed(id), id));
     if (index.homes == homes)
       continue;
     assert_null(index_check(&index));
+    assert_int_equal(index.narrow, id < narrow_until);
+    assert_int_equal(place_bytes(index.homes), index_bytes_for(&empty, id + 1));
     for (uint64_t i = 0; i <= id; i += 1 + id / 1000)
       expect_entry(&index, i);
     checked++;
@@ -960,12 +982,54 @@ static void index_grows_through_all_sizes(void **state) {
   index_close(&index);
   assert_int_equal(budget_used(budget, BUDGET_STORE), 0);
   budget_close(budget);
+  return rehashed;
+}
+
+static void index_grows_through_all_sizes(void **state) {
+  (void)state;
+  assert_int_equal(grow_through_all_sizes(0), 0);
+  assert_int_equal(grow_through_all_sizes(INDEX_NARROW_ENTRIES), 0);
+  assert_in_range(grow_through_all_sizes(20000), 20000, 26000);
+}
+
+static bool count_call(const void *context, uint64_t id) {
+  (void)id;
+  ++**(uint64_t *const *)context;
+  return false;
+}
+
+INDEX_SIMD static void miss_simd(const struct index *index, uint64_t hash, uint64_t *calls) {
+  union bucket *end;
+  index_find(index, hash, count_call, &calls, true, &end);
+}
+
+/* Among n entries, n / 2^31 of the failing lookups meet a wrong one, with or without SIMD. */
+static void narrow_tags_seldom_mislead(void **state) {
+  (void)state;
+  enum { N = 1 << 19, EXPECTED = 1 << (19 + 19 - 31) };
+  struct budget *budget = budget_open(limit);
+  struct index index;
+  union bucket *end;
+  uint64_t plain = 0, simd = 0, *calls = &plain;
+  assert_true(index_open(&index, budget, BUDGET_STORE, false));
+  index_make_narrow(&index, (struct index_widening){.entries = INDEX_NARROW_ENTRIES});
+  for (uint64_t id = 0; id < N; id++)
+    assert_true(index_insert(&index, mixed(id), id));
+  for (uint64_t id = N; id < 2 * N; id++) {
+    index_find(&index, mixed(id), count_call, &calls, false, &end);
+    if (index.simd)
+      miss_simd(&index, mixed(id), &simd);
+  }
+  assert_in_range(plain, EXPECTED * 3 / 4, EXPECTED * 5 / 4);
+  assert_int_equal(simd, index.simd ? plain : 0);
+  index_close(&index);
+  budget_close(budget);
 }
 
 /* The k-th hash with this home. */
 static uint64_t hash_at_home(const struct index *index, uint64_t home, uint64_t k) {
   uint64_t hash = (place_min_top(index->width, home) + 4 + k) << 16;
-  assert_int_equal(index_home(index, index_top(hash)), home);
+  assert_int_equal(index_home(index, index_top(hash, false)), home);
   return hash;
 }
 
@@ -976,15 +1040,18 @@ static void index_fills_holes_from_afar(void **state) {
   struct budget *budget = budget_open(limit);
   for (uint64_t reach = 1; reach < INDEX_REACH; reach++) {
     struct index index;
-    uint64_t *end, id = 0;
+    union bucket *end;
+    uint64_t id = 0;
     assert_true(index_open(&index, budget, BUDGET_STORE, false));
-    for (uint64_t i = 0; i < reach * INDEX_SLOTS; i++)
+    for (uint64_t i = 0; i < reach * BUCKET_WIDE_SLOTS; i++)
       assert_true(index_insert(
-          &index, hash_at_home(&index, HOME + i / INDEX_SLOTS, i % INDEX_SLOTS), i));
-    uint64_t far = hash_at_home(&index, HOME, INDEX_SLOTS);
-    id = reach * INDEX_SLOTS;
+          &index, hash_at_home(&index, HOME + i / BUCKET_WIDE_SLOTS, i % BUCKET_WIDE_SLOTS),
+          i));
+    uint64_t far = hash_at_home(&index, HOME, BUCKET_WIDE_SLOTS);
+    id = reach * BUCKET_WIDE_SLOTS;
     assert_true(index_insert(&index, far, id));
-    assert_int_equal(index.bucket[HOME + reach][0], place_slot(&index, index_top(far), id));
+    assert_int_equal(index.bucket[HOME + reach].wide[0],
+                     place_slot(&index, index_top(far, false), id));
     assert_true(index_remove(&index, hash_at_home(&index, HOME, 0), 0));
     assert_null(index_check(&index));
     assert_int_equal(index_find(&index, far, is_it, &id, false, &end), id);
@@ -1013,7 +1080,8 @@ static void index_takes_wide_ids(void **state) {
 }
 
 static uint64_t count_found(const struct index *index, uint64_t n, uint64_t same) {
-  uint64_t found = 0, *end;
+  union bucket *end;
+  uint64_t found = 0;
   for (uint64_t id = 0; id < n; id++)
     found += index_find(index, mixed(id / same), is_it, &id, false, &end) == id;
   return found;
@@ -1164,24 +1232,24 @@ static void check_finds_damage(void **state) {
   fill_index(&index, budget, 20000);
   assert_null(index_check(&index));
   uint64_t p = 100;
-  while (index.bucket[p][3] == 0)
+  while (index.bucket[p].wide[3] == 0)
     p++;
-  uint64_t kept = index.bucket[p][1], last = index.bucket[p + 40][0];
-  index.bucket[p][1] = 0;
+  uint64_t kept = index.bucket[p].wide[1], last = index.bucket[p + 40].wide[0];
+  index.bucket[p].wide[1] = 0;
   assert_non_null(index_check(&index));
-  index.bucket[p][1] = kept ^ UINT64_C(1) << 63;
+  index.bucket[p].wide[1] = kept ^ UINT64_C(1) << 63;
   assert_non_null(index_check(&index));
-  index.bucket[p][1] = kept;
+  index.bucket[p].wide[1] = kept;
   assert_null(index_check(&index));
   uint64_t far = p + 41;
-  while (index.bucket[far][7] != 0) /* a full one has no room for it */
+  while (index.bucket[far].wide[7] != 0) /* a full one has no room for it */
     far++;
   uint32_t end = 0;
-  while (index.bucket[far][end] != 0)
+  while (index.bucket[far].wide[end] != 0)
     end++;
-  index.bucket[far][end] = last; /* an entry where it does not belong */
+  index.bucket[far].wide[end] = last; /* an entry where it does not belong */
   assert_non_null(index_check(&index));
-  index.bucket[far][end] = 0;
+  index.bucket[far].wide[end] = 0;
   index.entries++;
   assert_non_null(index_check(&index));
   index.entries--;
@@ -1243,6 +1311,8 @@ int main(int n, char **word) {
     if ((store_kinds[i]->has & STORE_EXACT) && !store_defers(store_kinds[i]))
       kinds[n_kinds++] = store_kinds[i]->name;
   kinds[n_kinds++] = "automaton:bytes";
+  kinds[n_kinds++] = "full:narrow";
+  kinds[n_kinds++] = "full:widens";
   const struct CMUnitTest tests[] = {
       cmocka_unit_test(kinds_are_what_they_say),
       cmocka_unit_test(numbers_of_swept_nodes),
@@ -1250,6 +1320,7 @@ int main(int n, char **word) {
       cmocka_unit_test(finds_vacant_place_at_once),
       cmocka_unit_test(uses_places_again),
       cmocka_unit_test(index_grows_through_all_sizes),
+      cmocka_unit_test(narrow_tags_seldom_mislead),
       cmocka_unit_test(index_takes_wide_ids),
       cmocka_unit_test(check_finds_damage),
       cmocka_unit_test(automaton_check_finds_damage),

@@ -65,12 +65,14 @@ static inline bool bucket_is_full(const union bucket *b, bool narrow) {
   return bucket_has(b, bucket_slots(narrow) - 1, narrow);
 }
 
-/* The number of used slots in a bucket that is not full, by binary search. */
+/* The number of used slots in a bucket that is not full. It counts the full quarters, and then
+ * the used slots of the next one, without a branch on the contents. */
 static inline uint32_t bucket_first_free(const union bucket *b, bool narrow) {
-  uint32_t used = bucket_has(b, 3, narrow) ? 4 : 0;
-  used += narrow && bucket_has(b, 7, narrow) ? 4 : 0;
-  used += bucket_has(b, used + 1, narrow) ? 2 : 0;
-  return used + (bucket_has(b, used, narrow) ? 1 : 0);
+  const uint32_t quarter = bucket_slots(narrow) / 4;
+  const uint32_t used = quarter * (uint32_t)(bucket_has(b, quarter - 1, narrow) +
+                                             bucket_has(b, 2 * quarter - 1, narrow) +
+                                             bucket_has(b, 3 * quarter - 1, narrow));
+  return used + (uint32_t)(bucket_has(b, used, narrow) + bucket_has(b, used + 1, narrow));
 }
 
 static inline uint32_t bucket_used(const union bucket *b, bool narrow) {
