@@ -89,10 +89,10 @@ def check_a_trail_leads_through_interrupted_migrations(t):
 def check_a_job_that_resumes_just_before_a_migration_keeps_the_estimates(t):
     words = [t.file("m.dve", GRID.replace("SIDE", "15")), "--ltl", "<>[](P0.n > 3)", "--cycles", "ndfs",
              "--memory", t.room(5)]
-    whole = job(t, *words, "--checkpoint", "whole", "--max-states", "150000")
+    whole = job(t, *words, "--checkpoint", "whole", "--max-states", "200000")
     near = whole["moves"][0]["states"] - 100
     assert not job(t, *words, "--checkpoint", "saved", "--max-states", str(near))["moves"]
-    resumed = job(t, *words, "--checkpoint", "saved", "--resume", "saved", "--max-states", "150000")
+    resumed = job(t, *words, "--checkpoint", "saved", "--resume", "saved", "--max-states", "200000")
     assert [move["to"] for move in resumed["moves"]] == [move["to"] for move in whole["moves"]] == ["tree"]
     assert resumed["store_estimates"] == whole["store_estimates"] != [], resumed["store_estimates"]
 
