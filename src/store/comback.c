@@ -104,9 +104,7 @@ static struct ts_event event_of(struct comback_worker *worker, const struct rows
     if (rows->parent[k] != rows->parent[i] || other.action != event.action ||
         other.choice != left - 1)
       break;
-    before +=
-        index_top(store_hash(s->hash_mask, rows->hash[k]), false) == index_top(hash, false) ? 1
-                                                                                            : 0;
+    before += index_same_top(store_hash(s->hash_mask, rows->hash[k]), hash) ? 1 : 0;
   }
   event.choice = left;
   if (left > 1) {

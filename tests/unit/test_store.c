@@ -992,6 +992,29 @@ static void index_grows_through_all_sizes(void **state) {
   assert_in_range(grow_through_all_sizes(20000), 20000, 26000);
 }
 
+static bool rehash_equal(void *context, uint64_t id, uint64_t *hash) {
+  (void)context;
+  (void)id;
+  *hash = mixed(0);
+  return true;
+}
+
+static void widening_keeps_each_overflow_entry_once(void **state) {
+  (void)state;
+  enum { N = 1000 };
+  struct budget *budget = budget_open(limit);
+  struct index index;
+  assert_true(index_open(&index, budget, BUDGET_STORE, true));
+  index_make_narrow(&index, (struct index_widening){N / 2, rehash_equal, NULL});
+  for (uint64_t id = 0; id < N; id++)
+    assert_true(index_insert(&index, mixed(0), id));
+  assert_false(index.narrow);
+  assert_null(index_check(&index));
+  assert_int_equal(index.n_overflow, N - INDEX_REACH * BUCKET_WIDE_SLOTS);
+  index_close(&index);
+  budget_close(budget);
+}
+
 static bool count_call(const void *context, uint64_t id) {
   (void)id;
   ++**(uint64_t *const *)context;
@@ -1321,6 +1344,7 @@ int main(int n, char **word) {
       cmocka_unit_test(uses_places_again),
       cmocka_unit_test(index_grows_through_all_sizes),
       cmocka_unit_test(narrow_tags_seldom_mislead),
+      cmocka_unit_test(widening_keeps_each_overflow_entry_once),
       cmocka_unit_test(index_takes_wide_ids),
       cmocka_unit_test(check_finds_damage),
       cmocka_unit_test(automaton_check_finds_damage),

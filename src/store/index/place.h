@@ -91,6 +91,11 @@ static inline uint64_t index_top(uint64_t hash, bool narrow) {
   return hash >> (64 - place_top_bits(narrow));
 }
 
+/* Whether a wide index cannot tell these hashes apart. */
+static inline bool index_same_top(uint64_t a, uint64_t b) {
+  return index_top(a, false) == index_top(b, false);
+}
+
 static inline uint64_t index_home(const struct index *index, uint64_t top) {
   if (index->narrow)
     return top * index->homes >> place_top_bits(true);

@@ -105,5 +105,22 @@ def check_checkpoints_of_partitions(t):
         assert counts(answer) == counts(t.check(model, "--store", "full")), (visits, answer)
 
 
+def check_the_index_widens_without_changing_the_search(t):
+    """At the larger scale, the index widens when the store has both packed and encoded states."""
+    model = t.file("m.pml", """int a, b, copy[8];
+active proctype A() { end: do :: d_step { a = (a + 1) % 250; copy[0] = a * 1000 } od }
+active proctype B() { end: do :: d_step { b = (b + 1) % 250; copy[7] = -b } od }
+""")
+    for words in [], ["--threads", "2"], ["--ltl", "[] <> (a < 250)", "--cycles", "ndfs"]:
+        answers = []
+        for scale in "1", "12000":
+            t.environment["CAIRN_SCALE"] = scale
+            answers.append(t.check(model, "--plan", "none", "--engine", "explicit", "--compiler", "tcc", *words))
+        narrow, wide = answers
+        assert narrow["states"]["stored"] == wide["states"]["stored"] == 250 * 250, words
+        assert narrow["events"] == wide["events"], words
+        assert narrow["memory"]["store_index"] < 0.8 * wide["memory"]["store_index"], words
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))
