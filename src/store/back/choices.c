@@ -36,8 +36,8 @@ uint32_t choices_before(struct back *b, const uint8_t *state, uint32_t length,
   struct ts_edge edge;
   uint32_t n = 0;
   while (fire_next(b, state, length, &next, &edge, row) && edge.event.choice < event.choice)
-    n += edge.kind != TS_MODEL_ERROR && index_same_top(hash_of(b, row, edge.length), hash) ? 1
-                                                                                           : 0;
+    if (edge.kind != TS_MODEL_ERROR && index_same_top(hash_of(b, row, edge.length), hash))
+      n++;
   return n;
 }
 
