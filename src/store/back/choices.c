@@ -36,10 +36,8 @@ uint32_t choices_before(struct back *b, const uint8_t *state, uint32_t length,
   struct ts_edge edge;
   uint32_t n = 0;
   while (fire_next(b, state, length, &next, &edge, row) && edge.event.choice < event.choice)
-    n += edge.kind != TS_MODEL_ERROR &&
-                 index_top(hash_of(b, row, edge.length)) == index_top(hash)
-             ? 1
-             : 0;
+    if (edge.kind != TS_MODEL_ERROR && index_same_top(hash_of(b, row, edge.length), hash))
+      n++;
   return n;
 }
 
@@ -54,7 +52,7 @@ uint32_t choices_fire(struct back *b, uint64_t reached, const uint8_t *state, ui
   assert(event.choice > 0);
   struct ts_event next = {event.action, 1};
   struct ts_edge edge;
-  uint64_t *end;
+  union bucket *end;
   uint32_t left = event.choice;
   while (fire_next(b, state, length, &next, &edge, row)) {
     if (edge.kind == TS_MODEL_ERROR ||
