@@ -63,8 +63,16 @@ static bool store_range(struct worker *w, struct open_range *range) {
   return !s->stop;
 }
 
+static void migrate_if_due(struct worker *w) {
+  if (__builtin_expect(w->stats.stored >= w->search->migration.check_at, 0))
+    search_migrate_if_due(w->search);
+}
+
 /* Fires the state of tentative set i again, and stores the successors. `batch` is the range
- * that held the set. False if the search has stopped. */
+ * that held the set. False if the search has stopped.
+ *
+ * A state may have billions of events, so errors, limits and memory are attended to between its
+ * batches. The search must not pause there, since it could not continue from this point. */
 static bool replace_set(struct worker *w, const struct open_range *batch, uint32_t i,
                         bool is_in_full) {
   struct tentative *t = &w->reducer.tentative;
@@ -75,13 +83,18 @@ static bool replace_set(struct worker *w, const struct open_range *batch, uint32
                       .depth = batch->depth - 1,
                       .into = &t->again};
   rows_share_observers(&t->again, batch->rows);
-  for (bool more = true, is_first = true; more; is_first = false) {
-    more = step_fire_again(w, &open, is_first ? &set : NULL);
+  for (bool is_first = true; !w->search->stop; is_first = false) {
+    const bool more = step_fire_again(w, &open, is_first ? &set : NULL);
     struct open_range all = {.rows = &t->again, .to = t->again.batch.n, .depth = batch->depth};
     if (w->search->stop || !store_range(w, &all))
       return false;
+    if (!more || search_is_decided(w->search))
+      return true;
+    migrate_if_due(w);
+    if (w->clock.work >= w->clock.next)
+      worker_check_limits(w);
   }
-  return true;
+  return false;
 }
 
 /* Checks the queue proviso for the tentative sets of a batch. The rows of a set that fails are
@@ -119,8 +132,8 @@ static void submit(struct worker *w, struct open_range *range) {
     fire_ahead(w, range);
   if (w->reducer.tentative.n > 0 && !confirm_sets(w, range))
     return;
-  if (store_range(w, range) && __builtin_expect(w->stats.stored >= s->migration.check_at, 0))
-    search_migrate_if_due(s);
+  if (store_range(w, range))
+    migrate_if_due(w);
 }
 
 /* Fires the events of an open state, as many as fit, and passes the rows to the order. A state

@@ -192,6 +192,37 @@ def check_hundreds_of_conditions(t):
 
 
 @large
+def explicit_verdicts(t, text, status, reduce):
+    """Under weak fairness, both as the model states it and as the option does."""
+    way = ["--engine", "explicit", "--reduce", reduce, "--no-audit"]
+    return [verdicts(t, text.replace("active", "active fair") + FINISHES, status, ways=[way]),
+            verdicts(t, text + FINISHES, status, "--fairness", "weak", ways=[way])]
+
+
+def check_a_process_outside_the_reduced_set_is_still_enabled(t):
+    text = """bool on, done;
+    active proctype P() { bit b; do :: b = 1; b = 0; on = !on od }
+    active proctype Q() { done = true }"""
+    answers = explicit_verdicts(t, text, 0, "por:always")
+    assert answers[1]["reduced"]["alone"] > 0, answers[1]["reduced"]
+
+
+def check_a_process_beyond_the_first_batch_is_still_enabled(t):
+    """The events of the last process are fired first."""
+    text = """short x; bool done;
+    active proctype Q() { done = true }
+    active proctype P() { do :: atomic { select (x : 1 .. 500); x = 0 } od }"""
+    explicit_verdicts(t, text, 0, "none")
+
+
+def check_a_process_is_disabled_only_during_a_rendezvous(t):
+    text = """bool on, done; chan c = [0] of { bool };
+    active proctype P() { do :: on = true; c!false od }
+    active proctype R() { do :: c?on od }
+    active proctype Q() { d_step { !on -> done = true } }"""
+    explicit_verdicts(t, text, 1, "none")
+
+
 def check_a_checkpoint_resumes(t):
     model = str(Path(t.source) / "tests" / "protocols" / "allocator.pml")
     for bug, status in ([], 0), (["-D", "BUG"], 1):
