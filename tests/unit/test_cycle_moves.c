@@ -274,9 +274,15 @@ static void test_limits(void **state) {
   assert_true(seen.partial > 0 && seen.found > 0 && seen.moved > 0);
 }
 
-/* What is left is not enough for the next piece of the stack, or of what an engine keeps. */
+/* What is left is not enough for the next piece of the stack, or of what an engine keeps. These
+ * states hardly compress, so a move helps only early, when a small allocation fails. */
 static void squeeze(const struct search_options *options) {
   const uint64_t visited = world.want.stats.visited;
+  for (uint64_t kib = 2; kib < 20; kib += 2) {
+    world.memory.claim_at = 50;
+    world.memory.left = kib << 10;
+    search(options, 8 << 20, 0);
+  }
   for (uint64_t at = 50; at < visited; at += 50 + visited / 30) {
     world.memory.claim_at = at;
     world.memory.left = (20 + at % 180) << 10;

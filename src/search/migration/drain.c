@@ -1,7 +1,7 @@
 /* drain.c - the usual migration: the old store hands out its states, and frees them as it goes.
  *
- * It first frees what only lookups need (the index of `full`, which is larger than all of
- * `tree`), so the migration needs no memory of its own. But it cannot be undone. If a limit
+ * It first frees what only lookups need (the index of `full`, which is usually larger than all
+ * of `tree`), so the migration needs no memory of its own. But it cannot be undone. If a limit
  * cuts it short, and `sorted` cannot take over, states are lost; the search then ends and
  * reports that.
  */
