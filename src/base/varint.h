@@ -5,7 +5,9 @@
 
 #include <stdint.h>
 
-/* Writes up to ten bytes, and returns their end. */
+enum { VARINT_MAX = 10 }; /* bytes */
+
+/* Returns the end of what it has written. */
 static inline uint8_t *varint_put(uint8_t *at, uint64_t number) {
   for (; number >= 0x80; number >>= 7)
     *at++ = (uint8_t)(number | 0x80);
@@ -21,6 +23,16 @@ static inline uint64_t varint_take(const uint8_t **at) {
     if (byte < 0x80)
       return number;
   }
+}
+
+/* A difference of two numbers, which may have wrapped, with its sign as the lowest bit. */
+static inline uint8_t *varint_put_difference(uint8_t *at, uint64_t difference) {
+  return varint_put(at, difference << 1 ^ (0 - (difference >> 63)));
+}
+
+static inline uint64_t varint_take_difference(const uint8_t **at) {
+  const uint64_t number = varint_take(at);
+  return number >> 1 ^ (0 - (number & 1));
 }
 
 #endif

@@ -220,6 +220,12 @@ static inline bool search_defers(const struct search *s) {
   return store_defers(s->store_kind);
 }
 
+/* Gives the search the disk of its options, unless it has one. */
+static inline void search_use_disk(struct search *s) {
+  if (s->disk.folder == NULL)
+    s->disk = s->options->disk;
+}
+
 /* The number of the claim's premises that the search enforces; 0 without a claim. */
 static inline uint32_t search_n_pairs(const struct search *s) {
   return s->shape->product_of == NULL ? 0 : s->shape->product_of->n_pairs;

@@ -10,7 +10,7 @@
  * of explore.c depth-first and listen to the stack (frontier/frontier.h): they see each push,
  * each pop and each event to a stored state. They keep their data for a state in bits of the
  * store, or in arrays indexed by its number. Those with ENGINE_AFTER let the states be visited,
- * and then work on the stored ones.
+ * and then work on the stored states or on a log of their arcs.
  */
 #ifndef CAIRN_SEARCH_ENGINE_H
 #define CAIRN_SEARCH_ENGINE_H
@@ -26,11 +26,10 @@ enum engine_needs {
   ENGINE_CYCLES = 2,    /* looks for cycles */
   ENGINE_PATH = 4,      /* the order must be depth-first and exact: a path (FRONTIER_PATH) */
   ENGINE_GETS = 8,      /* the store must be able to return states */
-  ENGINE_NUMBERS = 16,  /* the store must number states */
   ENGINE_ONE_MARK = 32, /* supports only one acceptance mark */
   ENGINE_FAIR = 64,     /* supports fairness, and the pairs of a claim */
   ENGINE_BITS = 256,    /* the store must keep bits */
-  ENGINE_AFTER = 128    /* works on the stored states after they were visited */
+  ENGINE_AFTER = 128    /* works after the states were visited, in the order of their numbers */
 };
 
 /* A state that has migrated: its references in the old and the new store, and its bits. */

@@ -42,10 +42,6 @@ static bool cycles_without_states(const struct rules_case *c) {
   return (engine_needs(c) & ENGINE_GETS) && !(c->search->store.kind->has & STORE_GETS);
 }
 
-static bool cycles_without_numbers(const struct rules_case *c) {
-  return (engine_needs(c) & ENGINE_NUMBERS) && !rules_numbers(c->search->store.kind);
-}
-
 static bool fairness_unsupported(const struct rules_case *c) {
   return looks_for_cycles(c) &&
          (c->search->fairness != SEARCH_UNFAIR || (c->asked & RULES_STATED)) &&
@@ -141,7 +137,7 @@ static bool chains_without_use(const struct rules_case *c) {
 /* ---- conditions on delayed duplicate detection ---- */
 
 static bool defers_in_cycles(const struct rules_case *c) {
-  return store_defers(c->search->store.kind) && looks_for_cycles(c);
+  return store_defers(c->search->store.kind) && (engine_needs(c) & ENGINE_PATH);
 }
 
 static bool defers_without_levels(const struct rules_case *c) {
@@ -221,7 +217,8 @@ static bool threads_and_whole_store(const struct rules_case *c) {
 }
 
 static bool threads_without_numbers(const struct rules_case *c) {
-  return is_partitioned(c) && cycles_without_numbers(c);
+  return is_partitioned(c) && (engine_needs(c) & ENGINE_AFTER) &&
+         !rules_numbers(c->search->store.kind);
 }
 
 static bool threads_and_discovery(const struct rules_case *c) {
@@ -304,7 +301,7 @@ static bool never_migrates(const struct rules_case *c) {
 
 static bool lossy_migration_in_cycles(const struct rules_case *c) {
   return c->search->store.migrates && c->search->store.allow_lossy && looks_for_cycles(c) &&
-         (engine_needs(c) & (ENGINE_BITS | ENGINE_GETS | ENGINE_NUMBERS)) != 0;
+         ((engine_needs(c) & (ENGINE_BITS | ENGINE_GETS)) || is_partitioned(c));
 }
 
 static bool lossy_without_migration(const struct rules_case *c) {
@@ -440,9 +437,9 @@ const struct rule rules[] = {
      "use a smaller table or a larger --memory", "--store bitstate,64M --memory 64M",
      "--store bitstate,16M --memory 64M", false},
     {"sorted, cycles", defers_in_cycles,
-     "a liveness check must look up single states, which --store {store} cannot do",
-     "use --store auto or --engine symbolic, or --property safety",
-     "--ltl []<>x==0 --store sorted", "--ltl []x<9 --store sorted", false},
+     "--cycles {cycles} must look up single states, which --store {store} cannot do",
+     "use --cycles owcty", "--ltl []<>x==0 --cycles ndfs --store sorted",
+     "--ltl []<>x==0 --cycles owcty --store sorted", false},
     {"sorted, order", defers_without_levels,
      "--store {store} finds duplicates at the end of each level, and --order {order} has no "
      "levels",
@@ -641,14 +638,10 @@ const struct rule rules[] = {
      "--threads 2 --ltl []<>x==0 --cycles owcty --store collapse", false},
     {"cycles, states", cycles_without_states,
      "--cycles {cycles} expands stored states again, and --store {store} cannot retrieve them",
-     "use --store {stores that number}", "--ltl []<>x==0 --cycles owcty --store automaton",
-     "--ltl []<>x==0 --cycles owcty --store collapse", false},
-    {"cycles, numbers", cycles_without_numbers,
-     "--cycles {cycles} needs a store that numbers its states, and --store {store} does not",
-     "use --store {stores that number}", "--ltl []<>x==0 --cycles owcty --store tree",
-     "--ltl []<>x==0 --cycles owcty --store full", false},
+     "use --store {stores with bits}", "--ltl []<>x==0 --cycles scc --store automaton",
+     "--ltl []<>x==0 --cycles scc --store collapse", false},
     {"fairness", fairness_unsupported,
-     "fairness needs strongly connected components, which --cycles {cycles} does not compute",
+     "--cycles {cycles} cannot tell fair cycles from unfair ones",
      "use --cycles {engines that judge fairness}",
      "--ltl []<>x==0 --cycles ndfs --fairness weak",
      "--ltl []<>x==0 --cycles scc --fairness weak", false},

@@ -2,6 +2,7 @@
 #ifndef CAIRN_SEARCH_RULES_TRAITS_H
 #define CAIRN_SEARCH_RULES_TRAITS_H
 
+#include "search/engine.h"
 #include "search/forget/forget.h"
 #include "search/frontier/frontier.h"
 #include "search/reduce/reduce.h"
@@ -86,9 +87,15 @@ static inline bool rules_splits(const struct store_kind *store) {
          ((store->has & (STORE_GETS | STORE_DEFERS)) || !(store->has & STORE_EXACT));
 }
 
+/* Whether the search algorithm does without looking up or retrieving single states. */
+static inline bool rules_may_defer(const struct search_options *o) {
+  return o->engine == NULL ||
+         (o->parallel.partitions == 0 && !(o->engine->needs & (ENGINE_PATH | ENGINE_GETS)));
+}
+
 /* Whether the methods let the store `auto` migrate to `sorted`. */
 static inline bool rules_may_sort(const struct search_options *o) {
-  return o->engine == NULL && rules_has_levels(o->order.kind) && o->forget.kind == NULL &&
+  return rules_may_defer(o) && rules_has_levels(o->order.kind) && o->forget.kind == NULL &&
          rules_by_discovery(&o->reduce) == NULL && !o->store.allow_lossy;
 }
 

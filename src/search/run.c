@@ -100,8 +100,8 @@ static void wake(struct search_suspended *held) {
   if (held->result.limit == SEARCH_ABANDONED)
     held->result.limit = SEARCH_NO_LIMIT;
   held->worker.clock.ticks = 0;
-  if (search_defers(s) && s->disk.folder == NULL)
-    s->disk = s->options->disk;
+  if (search_defers(s))
+    search_use_disk(s);
   search_set_own_usage(s, held->usage);
   worker_begin_clock(&held->worker);
 }

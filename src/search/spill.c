@@ -24,8 +24,7 @@ bool search_spill(struct search *s, bool is_any_gain_useful) {
       (!is_any_gain_useful && bytes < budget_limit(s->budget) / SPILL_PART))
     return false;
   s->has_spilled = true;
-  if (s->disk.folder == NULL)
-    s->disk = s->options->disk;
+  search_use_disk(s);
   if (s->options->forget.kind == NULL)
     s->disk.cap = 0; /* the memory bounds such a search, and so its files */
   if (!w->order->spill(w->frontier, &s->disk))

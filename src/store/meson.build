@@ -6,7 +6,7 @@ foreach line : fs.read('kinds.def').split('\n')
   endif
 endforeach
 store_sources += files('automaton_nodes.c', 'rows.c', 'store.c')
-foreach room : ['back', 'bits', 'cleary', 'full', 'index', 'parts', 'arrays', 'values'] + (is_browser ? [] : ['runs'])
+foreach room : ['back', 'bits', 'cleary', 'full', 'index', 'parts', 'arrays', 'values', 'runs']
   subdir(room)
 endforeach
 store_lib = static_library('store', store_sources, include_directories: include, dependencies: external,

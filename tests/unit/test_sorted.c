@@ -5,6 +5,7 @@
 #include "base/bits.h"
 #include "search/frontier/frontier.h"
 #include "search/search.h"
+#include "store/runs/compression.h"
 #include "store/runs/gaps.h"
 #include "store/runs/reader.h"
 #include "store/runs/runs.h"
@@ -144,11 +145,12 @@ static void test_the_budget_covers_zstandard(void **state) {
   static uint8_t body[MAX_KEY];
   struct blocks b = {.pages.budget = budget_open(0), .max_key = MAX_KEY};
   struct block_header h = {.n = 1, .body_bytes = MAX_KEY};
-  assert_true(blocks_open(&b) && block_build(&b, (struct block_place){0}, &h, body, body));
+  assert_true(blocks_open(&b) && compression_open(&b) && block_pack(&b, &h, body));
   assert_true(h.stored_bytes < h.body_bytes && block_unpack(&b, &h, body));
   const size_t buffer = sizeof h + MAX_KEY + ZSTD_compressBound(blocks_max_body(MAX_KEY));
   assert_true(buffer + ZSTD_sizeof_CCtx(b.compressor) + ZSTD_sizeof_DCtx(b.decompressor) <=
               budget_used(b.pages.budget, BUDGET_STORE));
+  compression_close(&b);
   blocks_close(&b);
   budget_close(b.pages.budget);
 }

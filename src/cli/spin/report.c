@@ -207,8 +207,7 @@ void spin_print_summary(const struct spin *s, const struct spin_search *search,
   const bool is_cut = is_incomplete(outcome, search->has_unchecked);
   if (r->limit == SEARCH_MEMORY ||
       (result->is_too_deep && result->first_limit == SEARCH_MEMORY))
-    puts("hint: cairn check can go on on disk when memory is full, except in a search for "
-         "cycles");
+    puts("hint: cairn check can go on on disk when memory is full");
   printf("\n(Cairn %s, with the command line of Spin Version 6.5.2)\n", outcome->version);
   if (is_cut)
     puts("Warning: Search not completed");

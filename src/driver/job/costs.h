@@ -10,7 +10,8 @@ struct job_costs {
   uint64_t cost; /* as search_cost() estimates it, with the work of the symbolic engine */
   /* The latest statistics of the leader, or of the symbolic engine while no task leads. */
   struct search_stats latest;
-  bool has_freed_memory; /* the leader has just migrated to the store `sorted` */
+  bool has_freed_memory; /* the leader has just migrated to the store `sorted`, or ended to go
+                            there */
 };
 
 #endif

@@ -113,8 +113,9 @@ static void choose_reductions(const struct job_task *task, struct attempt *a) {
 }
 
 /* Files in a folder that is itself in memory would count against the budget, so the search
- * keeps their contents instead. */
-static struct disk disk_of(const struct plan *plan) {
+ * keeps their contents instead. The arcs of a search for cycles take ten times the space of its
+ * states, or more, so the default limit is not tied to the memory. */
+static struct disk disk_of(const struct plan *plan, const struct search_options *search) {
   enum { DISK_BUDGETS = 10 }; /* the default of --disk, in memory budgets */
   const struct config_limits *limits = &plan->config->limits;
   const char *folder =
@@ -125,7 +126,9 @@ static struct disk disk_of(const struct plan *plan) {
     return (struct disk){0};
   if (system_is_in_memory(folder))
     return (struct disk){.is_in_memory = true};
-  return (struct disk){.folder = folder, .limit = limits->disk, .cap = DISK_BUDGETS * memory};
+  return (struct disk){.folder = folder,
+                       .limit = limits->disk,
+                       .cap = search->engine != NULL ? 0 : DISK_BUDGETS * memory};
 }
 
 static void note_sorted(void *context, const struct search_options *search, uint64_t states) {
@@ -158,7 +161,7 @@ void job_connect(struct job *job, struct attempt *a) {
   search->context = job;
   if (a->role == ATTEMPT_NESTED)
     return;
-  search->disk = disk_of(job->plan);
+  search->disk = disk_of(job->plan, search);
   search->store.may_sort = a->stage == PLAN_MAIN && !job->plan->o->is_for_spin &&
                            !may_be_lossy(job, tasks_of(&job->tasks, a));
   search->sorted = note_sorted;
@@ -201,6 +204,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
   struct search_options *search = &a->search;
   const struct search_options methods = plan_methods(plan, a->task, request->partitions);
   *search = methods;
+  if (task->effort.is_on_disk && a->stage == PLAN_MAIN && !request->is_symbolic)
+    stages_put_cycles_on_disk(search);
   if (job->settings.needs_full_store)
     search->store.kind = store_by_name("full");
   search->store.skips_tree = job->settings.skips_tree;
@@ -214,7 +219,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   if (a->stage != PLAN_PROBE)
     search->limit.deep = plan->mode.deep;
   search->limit.deep.continues = ts_memory_is_unique(plan->loaded->ts->memory);
-  if (rules_is_path(methods.order.kind))
+  if (rules_is_path(search->order.kind))
     search->order.siblings = plan->mode.siblings;
   job_connect(job, a);
   search->earlier_cost = job->costs.cost;

@@ -46,7 +46,8 @@ static void divide(const struct job *job, struct job_request *request) {
     request->partitions = job->checkpoint->partitions;
     return;
   }
-  if (partitions == 0 || (plan->is_automatic && !(leads && request->stage == PLAN_MAIN)))
+  if (partitions == 0 || job->tasks.at[request->task].effort.is_on_disk ||
+      (plan->is_automatic && !(leads && request->stage == PLAN_MAIN)))
     return;
   if (plan->ranks != NULL) {
     if (leads && !job->settings.is_tied)

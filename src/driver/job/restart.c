@@ -5,6 +5,8 @@
 #include "driver/attempt/widen.h"
 #include "driver/job/state.h"
 
+#include "base/system/system.h"
+#include "report/format/number.h"
 #include "search/parallel/pace.h"
 #include "search/rules_traits.h"
 
@@ -45,7 +47,7 @@ static bool suits_sorted(const struct attempt *a) {
 }
 
 /* The stores of several partitions need more memory than a single store, so one thread may get
- * further if the store `sorted` is ruled out, as for cycles. A resumed search is not repeated,
+ * further if the store `sorted` is ruled out. A resumed search is not repeated,
  * because that would overwrite its checkpoint. Nor is a tentative one, which may be abandoned
  * anyway. */
 static bool may_fit_one_thread(const struct job *job, const struct job_request *request,
@@ -81,6 +83,22 @@ static bool may_fit_exactly(const struct plan *plan, const struct attempt *a) {
          a->result.next_kind != NULL && a->stage == PLAN_MAIN && rules_may_sort(&exact) &&
          exact.disk.folder != NULL && !plan->o->is_for_spin && plan->ranks == NULL &&
          ts_external(plan->loaded->ts) == NULL;
+}
+
+/* True for a search for cycles that cannot use the disk, if the options leave Cairn the choice
+ * of one that can. A variable that keeps growing is no obstacle, since breadth-first search may
+ * find a cycle that lies beside the endless path. */
+static bool may_fit_on_disk(const struct plan *plan, const struct attempt *a) {
+  const struct config_methods *named = &plan->config->methods;
+  struct search_options other = a->search;
+  if (other.engine == NULL || !(other.engine->needs & ENGINE_CYCLES) || rules_may_defer(&other))
+    return false;
+  other.parallel.partitions = 0;
+  stages_put_cycles_on_disk(&other);
+  return (named->cycles == NULL || other.engine == a->search.engine) &&
+         (!named->names_order || other.order.kind == a->search.order.kind) &&
+         other.store.migrates && other.store.may_sort && rules_may_sort(&other) &&
+         other.disk.folder != NULL && !SYSTEM_IS_BROWSER && plan_allows_restart(plan);
 }
 
 /* True if more memory would have let it go on. */
@@ -174,6 +192,8 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
   const bool lacks_memory = needs_more_memory(job, request, a);
   if (for_lanes != RESTART_NONE)
     return for_lanes;
+  if (lacks_memory && may_fit_on_disk(job->plan, a))
+    return RESTART_ON_DISK;
   if (lacks_memory && may_fit_alone(job, a))
     return RESTART_MORE_MEMORY;
   if (!request->is_tentative && may_fit_without_tree(job->plan, a))
@@ -299,6 +319,19 @@ static void use_one_thread(struct job *job, struct attempt *a) {
   keep_exhausted(job, a);
 }
 
+static void go_to_disk(struct job *job, struct attempt *a) {
+  char how[200];
+  snprintf(how, sizeof how,
+           "with --cycles owcty%s, which can use the disk: memory is full after %s states",
+           a->search.parallel.partitions > 0 ? " on one thread" : "",
+           number_grouped(a->result.stats.stored).at);
+  TASKS_SET(&job->tasks, attempt_task(a), is_on_disk, true);
+  tasks_set_partitions(&job->tasks, attempt_task(a), 0);
+  job->costs.has_freed_memory = true;
+  note_restart(job, how);
+  keep_exhausted(job, a);
+}
+
 /* The attempt of an open task only shows how far that has come. */
 void restart_clear_memory(struct job *job) {
   job->settings.suspends_none = true;
@@ -379,6 +412,9 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     break;
   case RESTART_ONE_THREAD:
     use_one_thread(job, a);
+    return;
+  case RESTART_ON_DISK:
+    go_to_disk(job, a);
     return;
   case RESTART_FULL_STORE:
     use_full_store(job, a);

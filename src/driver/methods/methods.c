@@ -14,6 +14,7 @@
 #include "search/engine.h"
 #include "search/frontier/frontier.h"
 #include "search/measure/derive.h"
+#include "search/rules_traits.h"
 #include "search/search.h"
 
 #include <stdlib.h>
@@ -431,6 +432,15 @@ const struct frontier_kind *methods_order(const struct engine *engine) {
   return path ? frontier_by_name("dfs") : frontier_kinds[0];
 }
 
+const struct engine *methods_engine(const struct config *config,
+                                    const struct search_options *search, const char *usual) {
+  const bool needs_levels =
+      store_defers(search->store.kind) ||
+      (config->methods.names_order && rules_is_numbered(search->order.kind));
+  const char *named = config->methods.cycles;
+  return engine_by_name(named != NULL ? named : needs_levels ? "owcty" : usual);
+}
+
 /* Parses the methods into `search`, makes the choices of --reduce auto, and checks the
  * combination against the rules. */
 static const char *judge(struct methods *m, const struct config *config, struct loaded *l,
@@ -478,11 +488,10 @@ const char *methods_read(struct methods *m, const struct config *config, struct 
 }
 
 bool methods_take_pairs(const struct methods *m, const struct config *config) {
-  const char *cycles = config->methods.cycles;
   struct search_options search = *m->combination.search;
   struct rules_case judged = m->combination;
   judged.search = &search;
-  search.engine = engine_by_name(cycles == NULL ? "scc" : cycles);
+  search.engine = methods_engine(config, &search, "scc");
   search.fairness = SEARCH_UNFAIR;
   if (!config->methods.names_order)
     search.order.kind = methods_order(search.engine);

@@ -30,6 +30,9 @@ struct methods {
 
 /* The default order for an engine; NULL stands for reachability. */
 const struct frontier_kind *methods_order(const struct engine *);
+/* The search for cycles that the options name or need, or else the one with the usual name. */
+const struct engine *methods_engine(const struct config *, const struct search_options *,
+                                    const char *usual);
 
 /* Reads --order, --store, --forget, --progress and --reduce into the search options, and adds
  * the expressions that must be loaded with the model. Returns a message, in the arena, about an

@@ -77,17 +77,14 @@ static const char *refuse_vacuous(const struct plan *p, uint32_t n_claims) {
 /* The search algorithm for a claim's cycles; NULL if a plain reachability search suffices. */
 static const struct engine *engine_of(const struct plan *p, const struct claim *claim,
                                       uint32_t partitions) {
-  const char *name = p->config->methods.cycles;
   if (claim == NULL || !claim->has_cycles || p->mode.skips_cycles)
     return NULL;
-  const bool by_levels = p->config->methods.names_order
-                             ? (p->search.order.kind->traits & FRONTIER_NUMBERED) != 0
-                             : partitions > 0;
-  if (name == NULL)
-    name = p->search.fairness != SEARCH_UNFAIR || claim_has_premises(claim) ? "scc"
-           : by_levels                                                      ? "owcty"
-                                                                            : "ndfs";
-  return engine_by_name(name);
+  const bool is_fair = p->search.fairness != SEARCH_UNFAIR || claim_has_premises(claim);
+  const bool has_threads = partitions > 0 && !p->config->methods.names_order;
+  return methods_engine(p->config, &p->search,
+                        is_fair       ? "scc"
+                        : has_threads ? "owcty"
+                                      : "ndfs");
 }
 
 /* The generalised Buchi form needs an engine that supports several acceptance marks, and enough

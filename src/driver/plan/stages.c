@@ -15,6 +15,7 @@
 #include "driver/load/applicable.h"
 #include "driver/methods/reductions.h"
 
+#include "search/engine.h"
 #include "search/frontier/frontier.h"
 #include "ts/memory.h"
 #include "ts/stepper.h"
@@ -146,6 +147,11 @@ struct stages_reductions stages_reductions(const struct plan *p, const struct pl
   if (!(l->language->supports & LANGUAGE_STATEMENTS))
     found.obstacle.reductions &= REDUCE_POR;
   return found;
+}
+
+void stages_put_cycles_on_disk(struct search_options *search) {
+  search->engine = engine_by_name("owcty");
+  search->order.kind = methods_order(search->engine);
 }
 
 /* ---- probes ---- */

@@ -29,6 +29,8 @@ struct stages_reductions stages_reductions(const struct plan *, const struct pla
 bool stages_may_use_closure(const struct plan *, const struct plan_task *);
 /* True if the plan may run the symbolic engine beside its searches. */
 bool stages_may_use_sets(const struct plan *);
+/* Makes a search for cycles the one that can use the disk, if it is sequential. */
+void stages_put_cycles_on_disk(struct search_options *);
 /* True if the plan may add probes to a task's search. */
 bool stages_may_probe(const struct plan *, const struct plan_task *);
 /* Turns the options of a task's sequential search into those of its n-th probe, counted from

@@ -297,8 +297,14 @@ static uint32_t count_waiting(const struct job_tasks *tasks, uint32_t task) {
 }
 
 /* As job_run_begin(). For a leader that needs all memory, the update stops the symbolic engine,
- * whose last answers may make the search needless. */
+ * whose last answers may make the search needless. So may its second try, before a search for
+ * cycles begins again on disk. */
 static bool begin_leader(struct scheduler *sched, struct job_run *run) {
+  if (sched->costs->has_freed_memory && sched->tasks->at[run->request.task].effort.is_on_disk) {
+    cores_update(sched);
+    if (!tasks_is_open(sched->tasks, run->request.task))
+      return false;
+  }
   if (sched->tasks->settings->leads_alone) {
     cores_update(sched);
     restart_clear_memory(sched->job);

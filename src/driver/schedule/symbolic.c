@@ -342,14 +342,15 @@ static void let_racers_catch_up(struct scheduler *sched) {
 }
 
 /* A search on disk may go on for hours. So if the engine has yielded with more states than the
- * leader has now, it first gets the memory that the leader has freed, and time to fill it. */
+ * leader has now, it first gets the memory that the leader has freed, and time to fill it.
+ * Between two leaders it has all memory, and goes on to its end. */
 static void use_freed_memory(struct scheduler *sched) {
   sched->costs->has_freed_memory = false;
   if (sched->sets->state != SETS_YIELDED || !leads_by(sched, &sched->sets->stats.sets, 0))
     return;
   const uint64_t earlier = sched->sets->stats.sets.work;
   begin(sched);
-  work_for(sched, (1 + PATIENCE) * earlier);
+  work_for(sched, sched->tasks->leader != NULL ? (1 + PATIENCE) * earlier : UINT64_MAX);
   if (is_under_way(sched->sets))
     stop(sched, SETS_YIELDED);
 }

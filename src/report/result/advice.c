@@ -133,6 +133,8 @@ static bool could_use_disk(const struct outcome *run) {
   const struct search_memory *memory = &run->result->stats.memory;
   struct search_options other = *run->search;
   other.order.kind = frontier_by_name("bfs");
+  if (is_cycle_search(run))
+    other.engine = NULL;
   return other.disk.folder != NULL && rules_may_sort(&other) &&
          (other.store.kind->has & STORE_EXACT) && !run->result->stats.memory.is_sorted &&
          !run->result->seems_unbounded && run->result->disk.error == 0 &&
@@ -151,7 +153,8 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
                              r->stats.memory.store.bytes > run->memory_limit / MIGRATION_PART;
   const bool has_levels = rules_has_levels(o->order.kind);
   if (could_use_disk(run) && !could_migrate && !(has_levels && o->store.migrates)) {
-    put_option(a, false, "--store sorted%s%s", has_levels ? "" : " --order bfs",
+    put_option(a, false, "--store sorted%s%s%s", has_levels ? "" : " --order bfs",
+               is_cycle_search(run) && !has_levels ? " --cycles owcty" : "",
                run->plan != NULL ? " --plan auto" : "");
   } else if (could_migrate || smaller != NULL) {
     put_option(a, false, "--store %s%s", could_migrate ? "auto" : smaller->name,
@@ -160,8 +163,6 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
   advise_on_disk(run, a);
   add_option(a, r->parallel.ranks > 0, "more hosts");
   add_option(a, true, "more --memory");
-  if (o->engine != NULL && is_cycle_search(run) && o->disk.folder != NULL)
-    put_option(a, true, "a formula [] p: a search for cycles cannot use the disk");
 }
 
 /* ---- searches that delete states ---- */

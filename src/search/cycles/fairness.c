@@ -9,10 +9,9 @@
  * whole component is the best candidate, so it suffices that each is taken by some event of the
  * component or is disabled in some state. Enlarging a component never makes it unfair.
  *
- * Strong fairness and pairs: a state makes some goals *due*, namely the strong conditions that
- * it enables and the pairs that it triggers. Marks and weak conditions are always due. If a
- * goal is not met within the component, no state that makes it due is on a fair cycle. Those
- * states are removed, and the rest is decomposed into components again (Emerson and Lei 1987).
+ * Strong fairness and pairs: if a goal is not met within the component, no state that makes it
+ * due is on a fair cycle. Those states are removed, and the rest is decomposed into components
+ * again (Emerson and Lei 1987).
  */
 #include "search/cycles/fairness.h"
 
@@ -122,12 +121,61 @@ struct fair_event fair_event(struct fair *f, const uint8_t *row, uint32_t length
   return (struct fair_event){f->taken[0], f->enabled[0]};
 }
 
+uint32_t fair_words(const struct fair *f) {
+  return f->words;
+}
+
+void fair_event_goals(struct fair *f, const uint8_t *row, uint32_t length,
+                      struct ts_event event, uint64_t *met, uint64_t *enabled) {
+  const struct ts *ts = f->worker->search->ts;
+  (void)fair_event(f, row, length, event);
+  for (uint32_t word = 0; word < f->words; word++)
+    met[word] = word < f->pair_word ? f->taken[word] : 0;
+  met[0] |= ts_code(ts)->marks(ts, row, length, event);
+  bits_unite(f->pair_word, enabled, f->enabled);
+}
+
+/* Leaves the conditions that a state enables in the member `enabled`. If that is cut short, the
+ * search has stopped, and must accept no cycle. */
+static void visit_state(struct fair *f, const uint8_t *row, uint32_t length) {
+  movers_visit *visit = begin_visit(f);
+  if (f->n_conditions > 0 && !movers_of_state(f->movers, row, length, visit, f))
+    f->enabled[0] = all_conditions(f);
+}
+
+void fair_add_enabled(struct fair *f, const uint8_t *row, uint32_t length, uint64_t *enabled) {
+  visit_state(f, row, length);
+  bits_unite(f->pair_word, enabled, f->enabled);
+}
+
+/* The parts of fair_state_goals(): the words of marks and conditions, and those of pairs. */
+static void set_conditions(const struct fair *f, uint64_t *due, uint64_t *met) {
+  for (uint32_t word = 0; word < f->pair_word; word++) {
+    met[word] = f->weak[word] & ~due[word];
+    due[word] |= f->weak[word];
+  }
+  due[0] |= all_marks(f);
+}
+
+static void set_pairs(const struct fair *f, const uint8_t *row, uint32_t length, uint64_t *due,
+                      uint64_t *met) {
+  for (uint32_t word = f->pair_word; word < f->words; word++)
+    due[word] = met[word] = 0;
+  if (f->words > f->pair_word)
+    premises_read(f->worker->search->ts, row, length, due + f->pair_word, met + f->pair_word);
+}
+
+void fair_state_goals(const struct fair *f, const uint8_t *row, uint32_t length, uint64_t *due,
+                      uint64_t *met) {
+  set_conditions(f, due, met);
+  set_pairs(f, row, length, due, met);
+}
+
 uint64_t fair_disabled(struct fair *f, uint64_t i, const uint8_t *row, uint32_t length) {
   if (f->cached != i) {
-    const bool is_complete = movers_of_state(f->movers, row, length, begin_visit(f), f);
+    visit_state(f, row, length);
     f->cached = i;
-    /* Otherwise the search has stopped, and must accept no cycle. */
-    f->cached_enabled = is_complete ? f->enabled[0] : all_conditions(f);
+    f->cached_enabled = f->enabled[0];
   }
   return all_conditions(f) & ~f->cached_enabled;
 }
@@ -207,15 +255,14 @@ static bool push_arc(struct fair *f, struct arc arc) {
 static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *row,
                     uint32_t length, const struct ts_edge *edge) {
   struct fair *f = context;
-  const struct ts *ts = f->worker->search->ts;
-  const uint64_t taken = fair_event(f, row, length, edge->event).taken;
-  bits_unite(f->pair_word, f->due + from * f->words, f->enabled);
+  uint64_t met[FAIR_WORDS];
+  fair_event_goals(f, row, length, edge->event, met, f->due + from * f->words);
   if (to == REGION_NONE)
     return true;
   assert(to <= UINT32_MAX);
-  struct arc arc = {(uint32_t)to, 0, taken | ts_code(ts)->marks(ts, row, length, edge->event)};
+  struct arc arc = {(uint32_t)to, 0, met[0]};
   for (uint32_t word = 1; word < f->pair_word; word++)
-    for (uint64_t rest = f->taken[word]; rest != 0; rest &= rest - 1) {
+    for (uint64_t rest = met[word]; rest != 0; rest &= rest - 1) {
       if (arc.goal != 0 && !push_arc(f, arc))
         return false;
       arc.goal = 64 * word + (uint32_t)__builtin_ctzll(rest);
@@ -239,8 +286,7 @@ static bool read_states(struct fair *f, struct region *r) {
   memset(f->met, 0, goals_bytes(f, f->n));
   for (uint64_t i = 0; i < f->n && f->words > f->pair_word && !r->stopped; i++) {
     const uint32_t length = region_load(r, i);
-    premises_read(f->worker->search->ts, r->row, length, &f->due[i * f->words + f->pair_word],
-                  &f->met[i * f->words + f->pair_word]);
+    set_pairs(f, r->row, length, f->due + i * f->words, f->met + i * f->words);
   }
   return !r->stopped;
 }
@@ -259,12 +305,7 @@ static bool make_graph(struct fair *f, struct region *r) {
     f->first[i] = f->n_arcs;
     if (!region_expand(r, i, add_arc, f))
       return false;
-    uint64_t *due = f->due + i * f->words, *met = f->met + i * f->words;
-    for (uint32_t word = 0; word < f->pair_word; word++) {
-      met[word] = f->weak[word] & ~due[word];
-      due[word] |= f->weak[word];
-    }
-    due[0] |= all_marks(f);
+    set_conditions(f, f->due + i * f->words, f->met + i * f->words);
   }
   f->first[f->n] = f->n_arcs;
   return true;

@@ -6,8 +6,10 @@
  * which it is disabled. A strongly connected set of states has a weakly fair accepting cycle
  * exactly if it meets all goals.
  *
- * The claim's pairs (ts/claim.h) are goals too, in further words of the set. Only
- * fair_find_cycle() considers strong fairness, and the words after the first.
+ * The claim's pairs (ts/claim.h) are goals too, in further words of the set. A state
+ * makes some goals *due*: marks and weak conditions always, the strong conditions that it
+ * enables, and the pairs that it triggers. A cycle is fair and accepting if it meets every goal
+ * that is due in one of its states.
  */
 #ifndef CAIRN_SEARCH_CYCLES_FAIRNESS_H
 #define CAIRN_SEARCH_CYCLES_FAIRNESS_H
@@ -33,6 +35,19 @@ struct fair *fair_open(struct worker *, int32_t (*tick)(void *worker));
 void fair_close(struct fair *);
 /* True if all goals are in the first word, and no condition is strong. */
 bool fair_is_simple(const struct fair *);
+
+/* The next functions deal with whole sets of goals, which have this many words. */
+uint32_t fair_words(const struct fair *);
+/* Sets `met` to an event's marks and the conditions that it takes. Adds the conditions that it
+ * makes its state enable to `enabled`. */
+void fair_event_goals(struct fair *, const uint8_t *row, uint32_t length, struct ts_event,
+                      uint64_t *met, uint64_t *enabled);
+/* Adds those that all events of a state make it enable. */
+void fair_add_enabled(struct fair *, const uint8_t *row, uint32_t length, uint64_t *enabled);
+/* Given these in `due`, completes the goals that are due in the state. Sets `met` to those that
+ * each of its events meets besides its own. */
+void fair_state_goals(const struct fair *, const uint8_t *row, uint32_t length, uint64_t *due,
+                      uint64_t *met);
 
 /* The next functions deal with the first word. These are the goals of all marks and conditions,
  * and those of the weak conditions. */

@@ -1,422 +1,421 @@
-/* owcty.c - One Way Catch Them Young: cycle detection for breadth-first search.
+/* owcty.c - cycle detection for breadth-first search, in any store and also on disk.
  *
- * Černá and Pelánek, "Distributed explicit fair cycle detection (set based approach)" (SPIN
- * 2003), with accepting events instead of states. The search records all arcs, at four bytes
- * each. Starting from the set of all states, two steps then repeat until nothing changes:
+ * The search logs its arcs (arc_log.h). Then the states that are on no fair accepting cycle are
+ * eliminated (elimination.h), as in One Way Catch Them Young (Černá and Pelánek 2003), but
+ * against the direction of the arcs. A cycle of the product stays within one component of the
+ * claim. So the *nodes* are the states in its components with all marks, and only arcs within
+ * these count.
  *
- *   - keep only the states reachable, within the set, from the target of an accepting arc
- *     in the set;
- *   - repeatedly remove the states without a predecessor in the set.
- *
- * Every remaining state is reachable from an accepting arc whose source also remains, so there
- * is an accepting cycle exactly if the set is not empty. The set is then decomposed into
- * strongly connected components. The cycle starts at the first state of a component with an
- * accepting arc, which in breadth-first order has the shortest stem.
- *
- * The check also runs whenever the number of expanded states has doubled, since a cycle among
- * them is a real one. A search with a cycle thus visits at most about twice the states that it
- * needs, and one without does about twice the work on arcs.
+ * The elimination also runs from time to time during the search, since a cycle among the
+ * expanded states is a real one.
  */
 #include "search/engine.h"
 
-#include "base/cut.h"
-#include "search/cycles/region.h"
+#include "search/cycles/elimination.h"
 #include "search/error/errors.h"
 #include "search/error/trail.h"
 #include "search/migration/migration.h"
 #include "search/polling.h"
+#include "search/rules_traits.h"
+#include "search/save.h"
 #include "store/arrays/save.h"
+#include "ts/events.h"
+#include "ts/product/claim_sccs.h"
+#include "ts/product/product.h"
 
 #include "base/array.h"
-#include "base/bits.h"
+#include "base/clock.h"
 
-#include <assert.h>
-#include <string.h>
+#include <stdlib.h>
+#include <xxhash.h>
 
-/* The bit of an arc that makes it accepting; the bits below it hold the target's number. */
-#define MARKED     UINT32_C(0x80000000)
-#define MAX_STATES (UINT64_C(1) << 31) /* so that a state's number stays below MARKED */
+enum {
+  /* The expanded states at the first early check. They double up to FEW_STATES, and then
+   * quadruple, so that all early checks cost less than the last one. */
+  FIRST_CHECK = 4,
+  FEW_STATES = 1 << 16,
+  RESERVE_NODES = 1 << 12, /* the nodes between two increases of the reserve */
+  NODES_PER_BYTE = 3,      /* of the memory that an elimination needs */
+  SLICE_COST = 2000000     /* of the steps between two polls */
+};
 
-/* The number of expanded states at the first check for cycles. */
-#define FIRST_CHECK 4u
-
-/* Marks an accepting event in edge.note, above the bits that reductions use. */
-#define NOTE_MARKED 0x8000u
+/* The arcs in a checkpoint of version 1.2.0 or earlier. */
+struct old_arcs {
+  void *arc;   /* uint32_t: the target's number, and above that the acceptance mark */
+  void *first; /* uint64_t, for the first n states: the index of the first arc */
+  uint64_t n_arcs, arcs_capacity, n, firsts_capacity;
+};
 
 struct owcty {
   struct worker *worker;
-  uint32_t *arc; /* target | MARKED, sorted by source */
-  uint64_t n_arcs, arcs_capacity;
-  uint64_t *first, n, firsts_capacity; /* [state]: its first arc; n entries are set */
-  uint64_t states, known;      /* states stored; the first `known` have all their arcs */
-  uint64_t next;               /* number of expanded states at the next check */
-  uint64_t *inside, *seen;     /* bit sets: the current set, and the one being built */
-  uint32_t *queue, *in_degree; /* in_degree: arcs from within the set */
-  uint64_t *part; /* [state]: its component; later its index in the region, plus 1 */
-  uint64_t *member, id;
-  struct region region;
+  struct fair *fair;
+  struct elimination *check; /* the one that is under way, or NULL */
+  bool is_complete;          /* all states are expanded, so that is the last */
+  uint64_t next_check;       /* the expanded states at the next early check */
+  uint64_t checked_arcs;     /* the arcs at the previous one */
+  uint64_t reserve;          /* bytes that are claimed for checks */
+  uint64_t due[FAIR_WORDS];  /* of the state that is being expanded */
+  struct old_arcs old;
+  struct arc_log log;
 };
 
-/* ---- recording arcs ---- */
+/* ---- logging ---- */
 
-/* Tags the accepting events, and requests check_early() when a doubling is reached. */
+static struct arc_name name_of(const struct search *s, const uint8_t *row, uint32_t length) {
+  const XXH128_hash_t hash = XXH3_128bits_withSeed(row, length, bits_seed(s->options->seed));
+  return (struct arc_name){hash.low64, hash.high64 % ARC_BUCKETS};
+}
+
+static struct claim_scc component_of(const struct search *s, const uint8_t *row) {
+  return s->shape->claim_scc != NULL ? s->shape->claim_scc[ts_product_state(row)]
+                                     : (struct claim_scc){.marks = CLAIM_SCC_SOME};
+}
+
+/* Makes the store leave the memory that a check will need, if it can be had. */
+static void hold_reserve(struct owcty *d) {
+  const uint64_t n = d->log.summary.n_nodes;
+  const uint64_t bytes = n < RESERVE_NODES ? 0 : sizeof *d->check + n / NODES_PER_BYTE;
+  if (budget_claim(d->worker->search->budget, BUDGET_OTHER, bytes - d->reserve))
+    d->reserve = bytes;
+}
+
+static void release_reserve(struct owcty *d) {
+  budget_return(d->worker->search->budget, BUDGET_OTHER, d->reserve);
+  d->reserve = 0;
+}
+
+/* Follows the state's arcs. `due` must have the conditions that it enables. */
+static void log_node(struct owcty *d, const uint8_t *row, uint32_t length, uint64_t number) {
+  uint64_t met[FAIR_WORDS];
+  fair_state_goals(d->fair, row, length, d->due, met);
+  arc_log_add_node(&d->log, name_of(d->worker->search, row, length), number, d->due, met);
+  for (uint32_t i = 0; i < d->log.words; i++)
+    d->due[i] = 0;
+  if (d->log.summary.n_nodes % RESERVE_NODES == 0)
+    hold_reserve(d);
+}
+
+/* False if the state may have events without a row, which enable conditions too. */
+static bool shows_all_events(const struct worker *w, const struct open *open) {
+  const uint64_t max_depth = w->search->max_depth;
+  return w->reducer.outcome < POR_REDUCED && w->lost == 0 &&
+         (max_depth == 0 || open->depth < max_depth);
+}
+
 static bool fired(void *context, const struct open *open, uint32_t from, bool more) {
   struct owcty *d = context;
-  const struct ts *ts = d->worker->search->ts;
-  struct ts_batch *batch = &open->into->batch;
-  for (uint32_t i = from; i < batch->n && open->number != STORE_NONE; i++)
-    if (ts_code(ts)->marks(ts, open->row, open->length, batch->edge[i].event) & 1)
-      batch->edge[i].note |= NOTE_MARKED;
-  if (!more && open->number != STORE_NONE && !open_is_noted(open)) {
-    const uint64_t visited = d->worker->stats.visited + 1;
-    while (d->next < visited) /* the search was resumed */
-      d->next *= 2;
-    d->worker->attention |= visited == d->next;
+  struct worker *w = d->worker;
+  const struct rows *rows = open->into;
+  if (open->number == STORE_NONE)
+    return true;
+  w->attention |= !more && w->stats.visited + 1 >= d->next_check;
+  const struct claim_scc here = component_of(w->search, open->row);
+  if (here.marks == CLAIM_SCC_NONE)
+    return true;
+  for (uint32_t i = from; i < rows->batch.n; i++) {
+    const struct ts_edge *edge = &rows->batch.edge[i];
+    uint64_t met[FAIR_WORDS];
+    fair_event_goals(d->fair, open->row, open->length, edge->event, met, d->due);
+    if (component_of(w->search, rows_at(rows, i)).id == here.id)
+      arc_log_add_arc(&d->log, name_of(w->search, rows_at(rows, i), edge->length), met);
   }
-  return true;
+  if (!more && !shows_all_events(w, open))
+    fair_add_enabled(d->fair, open->row, open->length, d->due);
+  if (!more)
+    log_node(d, open->row, open->length, open->number);
+  return !d->log.blocks.has_failed;
 }
 
-/* Starts the arc lists of the states up to `number`; all earlier lists must be complete. */
-static bool begin_arcs(struct owcty *d, uint64_t number) {
-  struct budget *budget = d->worker->search->budget;
-  for (; d->n <= number; d->n++) {
-    if (d->n == d->firsts_capacity) {
-      uint64_t *more =
-          array_grow(budget, BUDGET_OTHER, d->first, &d->firsts_capacity, sizeof *more);
-      if (more == NULL)
-        return false;
-      d->first = more;
-    }
-    d->first[d->n] = d->n_arcs;
+/* ---- the lasso ---- */
+
+static int compare_nodes(const void *a, const void *b) {
+  const struct arc_entry *x = a, *y = b;
+  return (x->node > y->node) - (x->node < y->node);
+}
+
+/* Lists the entries of the cycle's nodes, sorted, and returns their number. */
+static size_t list_entries(struct owcty *d, struct arc_entry *list) {
+  struct arc_graph *g = &d->check->graph;
+  struct logged_arc arc;
+  for (tape_rewind(&g->reader, &d->check->tour); tape_has_more(&g->reader);) {
+    tape_take(&g->reader, &arc, arc_bytes(g));
+    bits_set(g->marked, arc.to);
   }
-  return true;
-}
-
-static bool add_arc(struct owcty *d, const struct rows *rows, uint32_t i) {
-  struct budget *budget = d->worker->search->budget;
-  if (d->n_arcs == d->arcs_capacity) {
-    uint32_t *more = array_grow(budget, BUDGET_OTHER, d->arc, &d->arcs_capacity, sizeof *more);
-    if (more == NULL)
-      return false;
-    d->arc = more;
-  }
-  d->arc[d->n_arcs++] =
-      (uint32_t)rows->ref[i] | (rows->batch.edge[i].note & NOTE_MARKED ? MARKED : 0);
-  return true;
-}
-
-/* Records the arcs of the rows: pred[i] is the number of the source, and ref[i] that of the
- * target. */
-static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32_t to,
-                         bool put) {
-  struct owcty *d = context;
-  for (uint32_t i = from; i < to && put; i++)
-    if (rows->ref[i] >= MAX_STATES || (rows->pred[i] != STORE_NONE &&
-                                       (!begin_arcs(d, rows->pred[i]) || !add_arc(d, rows, i))))
-      return i;
-  return to;
-}
-
-/* ---- the set ---- */
-
-static size_t set_bytes(const struct owcty *d) {
-  return (d->states / 64 + 1) * sizeof(uint64_t);
-}
-
-/* Restricts the set to the states reachable from its accepting arcs, lists them in `queue` and
- * counts their in-degrees. Returns their number. */
-static uint64_t reach(struct owcty *d) {
-  uint64_t n = 0;
-  memset(d->seen, 0, set_bytes(d));
-  memset(d->in_degree, 0, d->states * sizeof *d->in_degree);
-  for (uint64_t i = 0; i < d->known; i++)
-    for (uint64_t a = d->first[i]; bits_test(d->inside, i) && a < d->first[i + 1]; a++) {
-      const uint32_t to = d->arc[a] & ~MARKED;
-      if ((d->arc[a] & MARKED) != 0 && bits_test(d->inside, to) && !bits_test(d->seen, to)) {
-        bits_set(d->seen, to);
-        d->queue[n++] = to;
-      }
-    }
-  for (uint64_t k = 0; k < n; k++)
-    for (uint64_t a = d->first[d->queue[k]]; a < d->first[d->queue[k] + 1]; a++) {
-      const uint32_t to = d->arc[a] & ~MARKED;
-      if (!bits_test(d->inside, to))
-        continue;
-      d->in_degree[to]++;
-      if (!bits_test(d->seen, to)) {
-        bits_set(d->seen, to);
-        d->queue[n++] = to;
-      }
-    }
-  memcpy(d->inside, d->seen, set_bytes(d));
+  const size_t n =
+      elimination_is_sound(d->check) ? arc_log_entries(&d->log, g->marked, list) : 0;
+  qsort(list, n, sizeof *list, compare_nodes);
   return n;
 }
 
-/* Repeatedly removes states without predecessors from the n in `queue`, whose front is reused
- * for the removed ones. Returns how many remain. */
-static uint64_t trim(struct owcty *d, uint64_t n) {
-  uint64_t gone = 0;
-  for (uint64_t k = 0; k < n; k++)
-    if (d->in_degree[d->queue[k]] == 0) {
-      bits_clear(d->inside, d->queue[k]);
-      d->queue[gone++] = d->queue[k];
-    }
-  for (uint64_t k = 0; k < gone; k++)
-    for (uint64_t a = d->first[d->queue[k]]; a < d->first[d->queue[k] + 1]; a++) {
-      const uint32_t to = d->arc[a] & ~MARKED;
-      if (bits_test(d->inside, to) && --d->in_degree[to] == 0) {
-        bits_clear(d->inside, to);
-        d->queue[gone++] = to;
-      }
-    }
-  return n - gone;
+/* Finds an event that meets the goals of an arc and leads to a state with this hash value,
+ * which then replaces the one in `row`. False if there is none. */
+static bool follow_arc(struct owcty *d, const struct logged_arc *arc, uint64_t hash,
+                       uint8_t *row, uint32_t *length, struct ts_event *event) {
+  struct worker *w = d->worker;
+  uint64_t due[FAIR_WORDS] = {0}, of_state[FAIR_WORDS], met[FAIR_WORDS];
+  fair_add_enabled(d->fair, row, *length, due);
+  fair_state_goals(d->fair, row, *length, due, of_state);
+  for (struct ts_events e = ts_events_of(w->search->ts, row, *length, &w->walk);
+       ts_events_next(&e);) {
+    if (e.edge->kind == TS_MODEL_ERROR ||
+        name_of(w->search, e.row, e.edge->length).hash != hash)
+      continue;
+    uint64_t missing = 0;
+    fair_event_goals(d->fair, row, *length, e.edge->event, met, due);
+    for (uint32_t i = 0; i < d->log.words; i++)
+      missing |= arc->met[i] & ~(met[i] | of_state[i]);
+    if (missing != 0)
+      continue;
+    *event = e.edge->event;
+    *length = e.edge->length;
+    memcpy(row, e.row, w->walk.stride);
+    return true;
+  }
+  return false;
 }
 
-/* Frees the work arrays, but keeps the set. */
-static void free_work(struct owcty *d) {
-  struct budget *budget = d->worker->search->budget;
-  budget_free(budget, BUDGET_OTHER, d->seen, set_bytes(d));
-  budget_free(budget, BUDGET_OTHER, d->queue, (d->states + 1) * sizeof *d->queue);
-  budget_free(budget, BUDGET_OTHER, d->in_degree, (d->states + 1) * sizeof *d->in_degree);
-  d->seen = NULL;
-  d->queue = NULL;
-  d->in_degree = NULL;
-}
-
-static void free_sets(struct owcty *d) {
-  budget_free(d->worker->search->budget, BUDGET_OTHER, d->inside, set_bytes(d));
-  d->inside = NULL;
-  free_work(d);
-}
-
-/* Initialises the set to all states whose arcs are known. False if memory ran out. */
-static bool make_sets(struct owcty *d) {
-  struct budget *budget = d->worker->search->budget;
-  d->inside = budget_alloc(budget, BUDGET_OTHER, set_bytes(d));
-  d->seen = budget_alloc(budget, BUDGET_OTHER, set_bytes(d));
-  d->queue = budget_alloc(budget, BUDGET_OTHER, (d->states + 1) * sizeof *d->queue);
-  d->in_degree = budget_alloc(budget, BUDGET_OTHER, (d->states + 1) * sizeof *d->in_degree);
-  if (d->inside == NULL || d->seen == NULL || d->queue == NULL || d->in_degree == NULL)
+/* Appends the events of the cycle to those of the stem. False if they cannot be fired. */
+static bool follow_cycle(struct owcty *d, struct arc_entry *list, struct ts_event *event,
+                         uint64_t stem) {
+  struct worker *w = d->worker;
+  struct arc_graph *g = &d->check->graph;
+  const size_t n = list_entries(d, list);
+  const struct search_trail trail = {event[0].choice, (uint32_t)stem - 1, 0, event + 1};
+  struct search_walk walk;
+  for (walk_begin(&walk, w->search->ts, &trail, &w->walk); search_walk_next(&walk);) {
+  }
+  if (walk.has_failed)
     return false;
-  memset(d->inside, 0, set_bytes(d));
-  for (uint64_t i = 0; i < d->known; i++)
-    bits_set(d->inside, i);
+  uint8_t *row = memmove(walk_row(&w->walk, WALK_PARENT), walk.state, w->walk.stride);
+  for (tape_rewind(&g->reader, &d->check->tour); tape_has_more(&g->reader); stem++) {
+    struct logged_arc arc;
+    tape_take(&g->reader, &arc, arc_bytes(g));
+    const struct arc_entry *to =
+        bsearch(&(struct arc_entry){.node = arc.to}, list, n, sizeof *list, compare_nodes);
+    if (to == NULL || !follow_arc(d, &arc, to->hash, row, &walk.length, &event[stem]))
+      return false;
+  }
   return true;
 }
 
-/* Reduces the set to the accepting cycles and the states that they reach, and returns its
- * size. */
-static uint64_t narrow(struct owcty *d) {
-  uint64_t before = UINT64_MAX, left = d->known;
-  while (left > 0 && left < before && !d->worker->search->stop) {
-    before = left;
-    left = trim(d, reach(d));
-    worker_check_limits(d->worker);
-  }
-  return left;
-}
-
-/* ---- reporting a cycle ---- */
-
-static uint64_t first_of(const void *context, uint64_t state) {
-  const struct owcty *d = context;
-  return d->first[state];
-}
-
-static uint64_t to_of(const void *context, uint64_t arc) {
-  const struct owcty *d = context;
-  return d->arc[arc] & ~MARKED;
-}
-
-/* Finds a component with an accepting arc: sets d->id, and *start to its first state. */
-static bool find_component(struct owcty *d, uint64_t *start) {
-  struct scc_cut cut = {.budget = d->worker->search->budget,
-                        .n = d->known,
-                        .part = d->part,
-                        .parts = 1,
-                        .context = d,
-                        .first = first_of,
-                        .to = to_of};
-  for (uint64_t i = 0; i < d->states; i++)
-    d->part[i] = bits_test(d->inside, i);
-  if (!cut_into_sccs(&cut, 1))
-    return false;
-  d->id = 0;
-  for (uint64_t i = 0; i < d->known && d->id == 0; i++)
-    for (uint64_t a = d->first[i]; d->part[i] != 0 && a < d->first[i + 1]; a++)
-      if ((d->arc[a] & MARKED) != 0 && d->part[to_of(d, a)] == d->part[i])
-        d->id = d->part[i];
-  for (*start = 0; *start < d->states && d->part[*start] != d->id;)
-    ++*start;
-  return d->id != 0;
-}
-
-/* These two map between an index in the region and a state's number. */
-static uint64_t region_ref(void *context, uint64_t i) {
-  const struct owcty *d = context;
-  return d->member[i];
-}
-
-static uint64_t region_index(void *context, uint64_t ref) {
-  const struct owcty *d = context;
-  return ref < d->states && d->part[ref] != 0 ? d->part[ref] - 1 : REGION_NONE;
-}
-
-/* Makes the component the region, with its states in order of discovery. */
-static void make_region(struct owcty *d) {
-  d->region.n = 0;
-  d->region.stopped = false;
-  for (uint64_t i = 0; i < d->states; i++) {
-    const bool is_member = d->part[i] == d->id;
-    d->part[i] = 0;
-    if (is_member) {
-      d->member[d->region.n++] = i;
-      d->part[i] = d->region.n;
-    }
-  }
-}
-
-/* Reports the lasso through `start`, the region's state 0. The stem comes from the parent
- * links; without them there is no trail. The goal set 1 is the one acceptance mark. */
-static bool note_cycle(struct owcty *d, uint64_t start) {
+/* The stem comes from the parent links; without them there is no trail. False if memory or the
+ * disk has failed. */
+static bool note_cycle(struct owcty *d) {
   struct search *s = d->worker->search;
-  struct region_path cycle = {0};
-  if (s->path_source.kind != PATH_FROM_PARENTS)
+  if (s->path_source.kind == PATH_NONE)
     return worker_note_cycle(d->worker, NULL, 0, 0);
-  bool fine = region_cycle(&d->region, 0, &(const uint64_t){1}, 1, &cycle);
+  const uint64_t n = tape_size(&d->check->tour) / arc_bytes(&d->check->graph);
+  const uint64_t start = arc_log_state(&d->log, (uint32_t)d->check->start);
   const uint64_t stem = s->path_source.path(s, start, NULL);
-  const size_t bytes = (stem + cycle.n) * sizeof(struct ts_event);
-  struct ts_event *event = fine ? budget_alloc(s->budget, BUDGET_OTHER, bytes) : NULL;
-  fine = event != NULL && s->path_source.path(s, start, event) != PATH_BROKEN;
-  if (fine) {
-    memcpy(event + stem, cycle.at, cycle.n * sizeof *event);
-    fine = worker_note_cycle(d->worker, event, stem + cycle.n, cycle.n);
-  }
-  if (event != NULL)
-    budget_free(s->budget, BUDGET_OTHER, event, bytes);
-  region_path_free(&d->region, &cycle);
+  struct ts_event *event = budget_alloc(s->budget, BUDGET_OTHER, (stem + n) * sizeof *event);
+  struct arc_entry *list = budget_alloc(s->budget, BUDGET_OTHER, n * sizeof *list);
+  bool fine = event != NULL && list != NULL;
+  const bool replays = fine && s->path_source.path(s, start, event) != PATH_BROKEN &&
+                       follow_cycle(d, list, event, stem);
+  budget_free(s->budget, BUDGET_OTHER, list, n * sizeof *list);
+  fine = fine && elimination_is_sound(d->check) && !s->stop;
+  if (fine && replays)
+    fine = worker_note_cycle(d->worker, event, stem + n, n);
+  else if (fine && d->is_complete)
+    s->result->internal_error = search_no_replay;
+  budget_free(s->budget, BUDGET_OTHER, event, (stem + n) * sizeof *event);
   return fine;
 }
 
-/* Reports an accepting cycle of the set, which is not empty. False if memory ran out or the
- * search was stopped. */
-static bool find_cycle(struct owcty *d) {
-  struct budget *budget = d->worker->search->budget;
-  const size_t bytes = (d->states + 1) * sizeof *d->part;
-  uint64_t start;
-  d->part = budget_alloc(budget, BUDGET_OTHER, bytes);
-  d->member = budget_alloc(budget, BUDGET_OTHER, bytes);
-  bool fine = d->part != NULL && d->member != NULL && find_component(d, &start);
-  if (fine) {
-    make_region(d);
-    fine = note_cycle(d, start);
+/* ---- checks ---- */
+
+/* The graph of a complete search is exact, unless the names have confused or lost a state. */
+static void doubt_names(const struct owcty *d) {
+  const struct search *s = d->worker->search;
+  const bool has_all =
+      s->result->limit == SEARCH_NO_LIMIT && (s->store_kind->has & STORE_EXACT);
+  if (s->result->error.kind != SEARCH_NO_ERROR)
+    return;
+  if (d->check->join.n_twins > 0)
+    s->result->internal_error =
+        "two states have the same hash value in the search for cycles: choose another --seed";
+  else if (d->check->join.n_missing > 0 && has_all)
+    s->result->internal_error =
+        "the search for cycles has lost a state: this is a fault in Cairn";
+}
+
+/* Takes the steps of a few milliseconds. False after the last. They do not count as work, since
+ * a check may be skipped for lack of memory. */
+static bool run_slice(struct owcty *d) {
+  const uint64_t cost = SLICE_COST / MAX_OF(d->worker->search->options->store.scale, 1u);
+  bool goes_on = true;
+  for (d->check->blocks.cost = 0; goes_on && d->check->blocks.cost < cost;)
+    goes_on = elimination_step(d->check);
+  clock_spend(d->check->blocks.cost);
+  return goes_on;
+}
+
+/* Begins or continues a check, until it is over or the search stops. False if memory or the
+ * disk has failed. */
+static bool check(struct owcty *d) {
+  struct worker *w = d->worker;
+  if (d->log.summary.n_arcs == 0)
+    return true;
+  release_reserve(d);
+  if (d->check == NULL)
+    d->check = elimination_open(&d->log, w->search->options->store.scale);
+  while (d->check != NULL && run_slice(d)) {
+    worker_check_limits(w);
+    worker_pause(w);
+    worker_checkpoint(w);
+    if (w->search->stop)
+      return true;
   }
-  budget_free(budget, BUDGET_OTHER, d->part, bytes);
-  budget_free(budget, BUDGET_OTHER, d->member, bytes);
+  const bool fine = d->check != NULL && elimination_is_sound(d->check) &&
+                    (d->check->stage == ELIMINATION_NO_CYCLE || note_cycle(d));
+  if (fine && d->is_complete)
+    doubt_names(d);
+  elimination_close(d->check);
+  d->check = NULL;
+  d->checked_arcs = d->log.summary.n_arcs;
+  if (d->log.blocks.has_failed || w->search->disk.has_lost_data)
+    search_limit(w->search, SEARCH_MEMORY);
   return fine;
+}
+
+/* The verdict does not depend on an early check, so one that fails is left out. */
+static void check_early(struct worker *w) {
+  struct owcty *d = w->engine_data;
+  struct search *s = w->search;
+  if (w->stats.visited < d->next_check)
+    return;
+  engine_explore_flush(w);
+  if (s->stop || search_is_decided(s) || !w->order->can_save(w->frontier))
+    return;
+  while (d->next_check <= w->stats.visited)
+    d->next_check *= d->next_check < FEW_STATES ? 2 : 4;
+  if (!s->options->keep_going && d->log.summary.n_arcs > d->checked_arcs)
+    (void)check(d);
+  if (d->check == NULL)
+    hold_reserve(d);
+}
+
+/* ---- checkpoints ---- */
+
+static void free_old_arcs(struct owcty *d) {
+  struct budget *budget = d->worker->search->budget;
+  array_free(budget, BUDGET_OTHER, d->old.arc, d->old.arcs_capacity * sizeof(uint32_t));
+  array_free(budget, BUDGET_OTHER, d->old.first, d->old.firsts_capacity * sizeof(uint64_t));
+  d->old = (struct old_arcs){0};
+}
+
+/* Those versions had no fairness here, and only stores that return a state by its number. */
+static void log_old_arcs(struct owcty *d) {
+  struct worker *w = d->worker;
+  struct search *s = w->search;
+  const uint32_t *arc = d->old.arc;
+  const uint64_t *first = d->old.first;
+  uint8_t *row = walk_row(&w->walk, WALK_PARENT), *target = walk_row(&w->walk, WALK_CHILD);
+  while (search_is_migrating(s))
+    search_advance_migration(s);
+  if (!rules_numbers(s->store_kind))
+    search_limit(s, SEARCH_MEMORY);
+  for (uint64_t i = 0, a = 0; i < w->stats.visited && !s->stop; i++) {
+    const uint32_t length = s->store_kind->get(w->store, i, row);
+    const struct claim_scc here = component_of(s, row);
+    for (; a < (i + 1 < d->old.n ? first[i + 1] : d->old.n_arcs); a++) {
+      const uint32_t bytes = s->store_kind->get(w->store, arc[a] & INT32_MAX, target);
+      if (here.marks != CLAIM_SCC_NONE && component_of(s, target).id == here.id)
+        arc_log_add_arc(&d->log, name_of(s, target, bytes), &(const uint64_t){arc[a] >> 31});
+    }
+    if (here.marks != CLAIM_SCC_NONE)
+      log_node(d, row, length, i);
+  }
+  free_old_arcs(d);
+}
+
+/* An old file begins with the number of its arcs, in place of UINT64_MAX. */
+static bool serialize_owcty(struct worker *w, struct sink *sink) {
+  struct owcty *d = w->engine_data;
+  struct old_arcs *old = &d->old;
+  struct budget *budget = w->search->budget;
+  uint64_t n_old = UINT64_MAX;
+  bool has_check = d->check != NULL;
+  sink_pass_number(sink, &n_old);
+  if (n_old != UINT64_MAX) {
+    old->n_arcs = n_old;
+    d->next_check = w->stats.visited + 1;
+    return array_load(sink, budget, BUDGET_OTHER, &old->arc, &old->arcs_capacity, n_old,
+                      sizeof(uint32_t)) &&
+           array_serialize(sink, budget, BUDGET_OTHER, &old->first, &old->firsts_capacity,
+                           &old->n, sizeof(uint64_t));
+  }
+  sink_pass_number(sink, &d->next_check);
+  sink_pass_number(sink, &d->checked_arcs);
+  sink_pass(sink, &d->is_complete, sizeof d->is_complete);
+  sink_pass(sink, &has_check, sizeof has_check);
+  if (!arc_log_serialize(&d->log, sink))
+    return false;
+  if (has_check && sink_is_reading(sink))
+    d->check = elimination_open(&d->log, w->search->options->store.scale);
+  return !has_check || (d->check != NULL && elimination_serialize(d->check, sink));
 }
 
 /* ---- the engine ---- */
 
-/* Explores all states, then checks for cycles. If memory runs out, the states migrate to a more
- * compact store and the step is repeated. */
+/* A search that is resumed or woken may be within a check. If memory fails in the last one, the
+ * states migrate to a more compact store, and it is repeated. */
 static void run_owcty(struct worker *w) {
   struct owcty *d = w->engine_data;
-  engine_explore_run(w);
-  if (w->search->stop || search_is_decided(w->search))
-    return;
-  d->states = w->stats.stored;
-  d->known = w->stats.stored;
-  while (!begin_arcs(d, d->states) || !make_sets(d)) {
-    free_sets(d);
-    if (search_migrate(w->search, NULL, 0, 0))
-      continue;
-    search_limit(w->search, SEARCH_MEMORY);
-    return;
-  }
-  const uint64_t left = narrow(d);
-  free_work(d);
-  while (left > 0 && !w->search->stop && !find_cycle(d))
-    if (!w->search->stop && !search_migrate(w->search, NULL, 0, 0))
-      search_limit(w->search, SEARCH_MEMORY);
-}
-
-/* The early check at each doubling. Without the memory for it, it is skipped until the end. */
-static void check_early(struct worker *w) {
-  struct owcty *d = w->engine_data;
   struct search *s = w->search;
-  if (w->stats.visited != d->next)
-    return;
-  d->next *= 2;
-  engine_explore_flush(w);
-  if (s->stop || search_is_decided(s) || s->options->keep_going)
-    return;
-  d->states = w->stats.stored;
-  d->known = w->stats.visited;
-  if (begin_arcs(d, d->known) && make_sets(d) && narrow(d) > 0 && !s->stop) {
-    free_work(d);
-    (void)find_cycle(d);
+  search_use_disk(s);
+  if (d->old.first != NULL)
+    log_old_arcs(d);
+  if (!d->is_complete && d->check != NULL)
+    (void)check(d);
+  if (!d->is_complete && !s->stop && !search_is_decided(s)) {
+    hold_reserve(d);
+    engine_explore_run(w);
+    d->is_complete = !s->stop && !search_is_decided(s);
   }
-  free_sets(d);
+  while (d->is_complete && !s->stop && !check(d))
+    if (!s->stop && !search_migrate(s, NULL, 0, 0))
+      search_limit(s, SEARCH_MEMORY);
 }
 
 static void close_owcty(struct worker *w) {
   struct owcty *d = w->engine_data;
-  struct budget *budget = w->search->budget;
   if (d == NULL)
     return;
   watches_remove(&w->watches, d);
-  array_free(budget, BUDGET_OTHER, d->arc, d->arcs_capacity * sizeof *d->arc);
-  array_free(budget, BUDGET_OTHER, d->first, d->firsts_capacity * sizeof *d->first);
-  free_sets(d);
-  region_close(&d->region);
-  budget_free(budget, BUDGET_OTHER, d, sizeof *d);
+  release_reserve(d);
+  free_old_arcs(d);
+  elimination_close(d->check);
+  arc_log_close(&d->log);
+  fair_close(d->fair);
+  budget_free(w->search->budget, BUDGET_OTHER, d, sizeof *d);
   w->engine_data = NULL;
 }
 
 static bool open_owcty(struct worker *w) {
-  struct owcty *d = budget_alloc(w->search->budget, BUDGET_OTHER, sizeof *d);
+  struct search *s = w->search;
+  struct owcty *d = budget_alloc(s->budget, BUDGET_OTHER, sizeof *d);
   w->engine_data = d;
   if (d == NULL)
     return false;
-  *d = (struct owcty){.worker = w,
-                      .next = FIRST_CHECK,
-                      .region = {.context = d, .ref = region_ref, .index = region_index}};
-  watches_add(&w->watches, (struct watch){.events = WATCH_FIRED | WATCH_ANSWERED,
-                                          .context = d,
-                                          .fired = fired,
-                                          .answered = answered});
-  return region_open(&d->region, w);
+  d->worker = w;
+  d->next_check = FIRST_CHECK;
+  d->fair = fair_open(w, worker_tick);
+  search_use_disk(s);
+  const bool fine = tapes_open(&d->log.blocks, s->budget, &s->disk, s->options->store.scale);
+  arc_log_init(&d->log, d->fair != NULL ? fair_words(d->fair) : 0);
+  watches_add(&w->watches, (struct watch){.events = WATCH_FIRED, .context = d, .fired = fired});
+  return fine && d->fair != NULL;
 }
 
-static bool serialize_owcty(struct worker *w, struct sink *sink) {
-  struct owcty *d = w->engine_data;
-  void *arc = d->arc, *first = d->first;
-  struct budget *budget = w->search->budget;
-  const bool fine = array_serialize(sink, budget, BUDGET_OTHER, &arc, &d->arcs_capacity,
-                                    &d->n_arcs, sizeof *d->arc) &&
-                    array_serialize(sink, budget, BUDGET_OTHER, &first, &d->firsts_capacity,
-                                    &d->n, sizeof *d->first);
-  d->arc = arc;
-  d->first = first;
-  return fine;
-}
-
-/* Arcs name states by number, so the new store must number them as the old one did. */
-static bool state_migrated(struct worker *w, const struct engine_migrated *state) {
-  (void)w;
-  assert(state->ref == state->old_ref);
-  return state->ref == state->old_ref;
-}
-
+/* It declares one mark because the parallel search, which this name also selects, has no more.
+ */
 const struct engine engine_owcty = {
     .name = "owcty",
     .summary = "breadth-first search, then elimination of states on no accepting cycle",
-    .needs = ENGINE_ORDER | ENGINE_CYCLES | ENGINE_GETS | ENGINE_NUMBERS | ENGINE_ONE_MARK |
-             ENGINE_AFTER,
+    .needs = ENGINE_ORDER | ENGINE_CYCLES | ENGINE_ONE_MARK | ENGINE_AFTER | ENGINE_FAIR,
     .open = open_owcty,
     .close = close_owcty,
     .run = run_owcty,
     .attend = check_early,
-    .serialize = serialize_owcty,
-    .state_migrated = state_migrated};
+    .serialize = serialize_owcty};

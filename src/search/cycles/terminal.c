@@ -207,6 +207,6 @@ static bool keeps_number(struct worker *w, const struct engine_migrated *state) 
 const struct engine engine_terminal = {
     .name = "terminal",
     .summary = "breadth-first search, then the terminal strongly connected components",
-    .needs = ENGINE_ORDER | ENGINE_GETS | ENGINE_NUMBERS | ENGINE_AFTER,
+    .needs = ENGINE_ORDER | ENGINE_GETS | ENGINE_AFTER,
     .run = run_terminal,
     .state_migrated = keeps_number};

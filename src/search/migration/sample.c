@@ -161,7 +161,7 @@ bool search_open_halves(struct search *s) {
 
 /* Gives the search, and the configuration, what a store with STORE_DEFERS needs. */
 static bool prepare_deferral(struct search *s, struct store_config *config) {
-  s->disk = s->options->disk;
+  search_use_disk(s);
   (void)disk_probe(&s->disk);
   config->disk = &s->disk;
   config->keeps_links = search_keeps_links(s);

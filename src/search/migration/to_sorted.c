@@ -246,7 +246,8 @@ static bool open_sorted(struct search *s) {
                                               .config.states = s->worker->stats.stored};
   if (search_open_target(s))
     return true;
-  s->disk = (struct disk){0};
+  if (s->options->engine == NULL) /* a search for cycles keeps its arcs there */
+    s->disk = (struct disk){0};
   rows_close(&s->resolved, s->budget);
   return false;
 }

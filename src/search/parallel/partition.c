@@ -16,12 +16,11 @@
 #include "base/record.h"
 #include "store/arrays/save.h"
 
-/* Declares what the cycle search OWCTY (owcty.c) needs from the store, without the arcs that
- * the sequential engine keeps. */
-static const struct engine engine_partition = {.name = "partition",
-                                               .needs = ENGINE_ORDER | ENGINE_CYCLES |
-                                                        ENGINE_GETS | ENGINE_NUMBERS |
-                                                        ENGINE_ONE_MARK | ENGINE_AFTER};
+/* Declares what the cycle search OWCTY (owcty.c) needs. It logs no arcs, unlike the
+ * sequential engine. */
+static const struct engine engine_partition = {
+    .name = "partition",
+    .needs = ENGINE_ORDER | ENGINE_CYCLES | ENGINE_GETS | ENGINE_ONE_MARK | ENGINE_AFTER};
 
 static uint8_t *summary_of(const struct partition *p) {
   return p->team->summaries + p->me * team_summary_bytes(p->team);

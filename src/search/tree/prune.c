@@ -66,8 +66,7 @@ static bool keeps_log(const struct tree *tree) {
 static void begin_pruning(struct tree *tree) {
   struct search *s = tree->worker->search;
   tree->is_pruned = true;
-  if (s->disk.folder == NULL)
-    s->disk = s->options->disk;
+  search_use_disk(s);
   if (!keeps_log(tree))
     path_source_close(s);
 }

@@ -1,8 +1,8 @@
-/* blocks.h - compressed blocks with checksums, in a stream.
+/* blocks.h - blocks with checksums, in a stream.
  *
  * A block is a header, its last key, and its body. The first two tell a reader whether to skip
- * the body. That holds the keys and then their data (entry.h), and is compressed with Zstandard
- * unless it is tiny. Checkpoints hold blocks as they are.
+ * the body. In a run, that holds the keys and then their data (entry.h), and is compressed
+ * (compression.h). Checkpoints hold such blocks as they are. Those of a tape.h have no keys.
  */
 #ifndef CAIRN_STORE_RUNS_BLOCKS_H
 #define CAIRN_STORE_RUNS_BLOCKS_H
@@ -30,11 +30,12 @@ struct block_place {
   uint64_t serial, offset;
 };
 
-/* What all runs of a store share. */
+/* What all runs of a store, or some tapes, share. */
 struct blocks {
   struct pages pages;
   struct ZSTD_CCtx_s *compressor;
   struct ZSTD_DCtx_s *decompressor;
+  bool has_contexts;    /* the memory of these two is claimed */
   uint8_t *stored;      /* one block, as in a stream */
   uint32_t max_key;     /* keys_max_bytes() */
   uint32_t body_target; /* BLOCK_BYTES, or less in tests */
@@ -59,21 +60,28 @@ static inline bool blocks_fail(struct blocks *b) {
   return false;
 }
 
+/* Also records that the disk has lost data. */
+bool blocks_fail_as_damaged(struct blocks *);
+
 static inline size_t block_bytes(const struct block_header *h) {
   return sizeof *h + h->last_size + h->stored_bytes;
 }
 
-/* Builds a block for this place in `stored`, and sets the checksums and `stored_bytes`. */
-bool block_build(struct blocks *, struct block_place, struct block_header *,
-                 const uint8_t *last, const uint8_t *body);
+/* The place of the body in `stored`. */
+static inline uint8_t *block_body(const struct blocks *b, const struct block_header *h) {
+  return b->stored + sizeof *h + h->last_size;
+}
+
+/* Completes a block for this place around the body in `stored`, and sets the checksums. */
+void block_build(struct blocks *, struct block_place, struct block_header *,
+                 const uint8_t *last);
 /* Whether a block with this header fits the buffers. */
 bool block_is_plausible(const struct blocks *, const struct block_header *);
 
-/* These verify what they read. The first leaves the header and the last key in `stored`, the
- * second adds the stored body, and the third decompresses that. */
+/* These verify what they read. The first leaves the header and the last key in `stored`, and
+ * the second adds the stored body. */
 bool block_read_header(struct blocks *, struct block_place, struct block_header *);
 bool block_read_stored(struct blocks *, struct block_place, const struct block_header *);
-bool block_unpack(struct blocks *, const struct block_header *, uint8_t *body);
 
 /* Of the block in `stored`. */
 static inline struct key block_last_key(const struct blocks *b, const struct block_header *h) {

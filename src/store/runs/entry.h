@@ -47,7 +47,7 @@ static inline uint64_t *entry_last_parent(struct entry_parents *p, struct ts_eve
 }
 
 /* An action is written plus one, so that TS_NONE is 0, with a bit that says if a choice
- * follows. The sign of a difference is its lowest bit. */
+ * follows. */
 static inline uint8_t *entry_put_link(uint8_t *at, struct entry_parents *parents,
                                       struct store_link link) {
   uint64_t *last = entry_last_parent(parents, link.event);
@@ -56,7 +56,7 @@ static inline uint8_t *entry_put_link(uint8_t *at, struct entry_parents *parents
   at = varint_put(at, (uint64_t)(link.event.action + 1u) << 1 | (link.event.choice != 0));
   if (link.event.choice != 0)
     at = varint_put(at, link.event.choice);
-  return varint_put(at, difference << 1 ^ (0 - (difference >> 63)));
+  return varint_put_difference(at, difference);
 }
 
 static inline struct store_link entry_take_link(const uint8_t **at,
@@ -64,9 +64,8 @@ static inline struct store_link entry_take_link(const uint8_t **at,
   const uint64_t action = varint_take(at);
   const struct ts_event event = {(uint32_t)(action >> 1) - 1u,
                                  action & 1 ? (uint32_t)varint_take(at) : 0};
-  const uint64_t difference = varint_take(at);
   uint64_t *last = entry_last_parent(parents, event);
-  *last += difference >> 1 ^ (0 - (difference & 1));
+  *last += varint_take_difference(at);
   return (struct store_link){*last, event};
 }
 

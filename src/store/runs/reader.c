@@ -6,6 +6,8 @@
  */
 #include "store/runs/reader.h"
 
+#include "store/runs/compression.h"
+
 #include "base/bits.h"
 
 struct reader {

@@ -1,6 +1,7 @@
 /* runs.c - see runs.h. */
 #include "store/runs/runs.h"
 
+#include "store/runs/compression.h"
 #include "store/runs/reader.h"
 
 #include "base/bits.h"
@@ -32,17 +33,21 @@ static uint64_t clamp(uint64_t value, uint64_t low, uint64_t high) {
   return value < low ? low : MIN_OF(value, high);
 }
 
+static uint64_t fixed_bytes(uint32_t max_key) {
+  return blocks_bytes(max_key) + compression_bytes() + 2 * writer_bytes(max_key);
+}
+
 /* A codec and the tables for packing take less than 64 rows. */
 uint64_t runs_min_bytes(const struct ts_shape *shape) {
   const uint32_t max_key = keys_max_bytes(shape);
-  return sizeof(struct run_set) + blocks_bytes(max_key) + 2 * writer_bytes(max_key) +
-         FIRST_TABLE + collector_min_bytes(max_key) + LIST_BYTES + 64 * (uint64_t)max_key;
+  return sizeof(struct run_set) + fixed_bytes(max_key) + FIRST_TABLE +
+         collector_min_bytes(max_key) + LIST_BYTES + 64 * (uint64_t)max_key;
 }
 
 void runs_divide_memory(struct run_set *s) {
   const uint32_t max_key = s->blocks.max_key;
-  const uint64_t fixed = blocks_bytes(max_key) + 2 * writer_bytes(max_key);
-  const uint64_t all = budget_used_all(s->budget) - fixed + budget_left(s->whole);
+  const uint64_t all =
+      budget_used_all(s->budget) - fixed_bytes(max_key) + budget_left(s->whole);
   const struct disk *disk = s->blocks.pages.file.disk;
   const bool has_room = disk->error == 0 && disk->room >= all / s->scale;
   const uint64_t base = has_room ? all : all / DISKLESS_FACTOR;
@@ -76,8 +81,9 @@ bool runs_open(struct run_set *s, const struct store_config *config) {
       .max_key = max_key,
       .body_target = (uint32_t)clamp(BLOCK_BYTES / s->scale, KEY_SLACK, BLOCK_BYTES)};
   if (s->budget == NULL || collector_min_bytes(max_key) > COLLECTOR_MAX_BYTES ||
-      !blocks_open(&s->blocks) || !keys_open(&s->keys, config->shape, s->budget) ||
-      !writer_open(&s->writer, &s->blocks) || !writer_open(&s->log_writer, &s->blocks))
+      !blocks_open(&s->blocks) || !compression_open(&s->blocks) ||
+      !keys_open(&s->keys, config->shape, s->budget) || !writer_open(&s->writer, &s->blocks) ||
+      !writer_open(&s->log_writer, &s->blocks))
     return false;
   s->merge.key = budget_alloc(s->budget, BUDGET_STORE, max_key);
   if (config->keeps_links)
@@ -101,6 +107,7 @@ void runs_close(struct run_set *s) {
   writer_close(&s->writer, &s->blocks);
   writer_close(&s->log_writer, &s->blocks);
   keys_close(&s->keys);
+  compression_close(&s->blocks);
   blocks_close(&s->blocks);
   assert(budget_used_all(s->budget) == 0);
   budget_close(s->budget);

@@ -1,6 +1,8 @@
 /* writer.c - see writer.h, and entry.h for the format. */
 #include "store/runs/writer.h"
 
+#include "store/runs/compression.h"
+
 size_t writer_bytes(uint32_t max_key) {
   return blocks_max_body(max_key) + blocks_max_body(0) + max_key;
 }
@@ -28,8 +30,10 @@ void writer_flush(struct writer *w) {
                                 .key_bytes = w->key_bytes,
                                 .body_bytes = w->key_bytes + w->data_bytes};
   memcpy(w->keys + w->key_bytes, w->data, w->data_bytes);
-  if (!block_build(run->blocks, run_place(run, run->stream.size), &header, w->last, w->keys) ||
-      !run_append(run, &header))
+  if (!block_pack(run->blocks, &header, w->keys))
+    return;
+  block_build(run->blocks, run_place(run, run->stream.size), &header, w->last);
+  if (!run_append(run, &header))
     return;
   if (run->data & ENTRY_LINK)
     memset(&w->parents, 0, sizeof w->parents);
