@@ -52,6 +52,8 @@ struct store_deferral {
   bool (*take)(struct store *, uint8_t *row, uint32_t *length, uint32_t *revisits);
   /* Needs store_config.keeps_links. */
   bool (*link)(struct store *, uint64_t number, struct store_link *);
+  /* Frees what only saves time. The store takes it again as it goes on. */
+  void (*shrink)(struct store *);
 
   /* A migration fills a new store with these, in this order, except that the two kinds of
    * states may alternate. Links and open states come in the order of their numbers. Every state

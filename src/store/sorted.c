@@ -167,6 +167,16 @@ static bool sorted_link(struct store *s, uint64_t number, struct store_link *lin
   return true;
 }
 
+static void sorted_shrink(struct store *s) {
+  struct run_set *runs = &s->runs;
+  if (runs->phase != RUNS_GATHERING)
+    return;
+  runs_write_table(runs, &runs->candidates);
+  runs_reset_filter(runs, 0);
+  if (!runs->blocks.has_failed)
+    (void)collector_reset(&runs->table, runs->budget, runs_first_table(runs));
+}
+
 /* ---- migration ---- */
 
 static uint64_t sorted_min_bytes(const struct ts_shape *shape) {
@@ -236,6 +246,7 @@ static const struct store_deferral deferral = {
     .resolve = sorted_resolve,
     .take = sorted_take,
     .link = sorted_link,
+    .shrink = sorted_shrink,
     .observe = sorted_observe,
     .adopt_link = sorted_adopt_link,
     .adopt_open = sorted_adopt_open,

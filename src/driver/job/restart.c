@@ -5,7 +5,6 @@
 #include "driver/attempt/widen.h"
 #include "driver/job/state.h"
 
-#include "base/system/system.h"
 #include "report/format/number.h"
 #include "search/parallel/pace.h"
 #include "search/rules_traits.h"
@@ -83,22 +82,6 @@ static bool may_fit_exactly(const struct plan *plan, const struct attempt *a) {
          a->result.next_kind != NULL && a->stage == PLAN_MAIN && rules_may_sort(&exact) &&
          exact.disk.folder != NULL && !plan->o->is_for_spin && plan->ranks == NULL &&
          ts_external(plan->loaded->ts) == NULL;
-}
-
-/* True for a search for cycles that cannot use the disk, if the options leave Cairn the choice
- * of one that can. A variable that keeps growing is no obstacle, since breadth-first search may
- * find a cycle that lies beside the endless path. */
-static bool may_fit_on_disk(const struct plan *plan, const struct attempt *a) {
-  const struct config_methods *named = &plan->config->methods;
-  struct search_options other = a->search;
-  if (other.engine == NULL || !(other.engine->needs & ENGINE_CYCLES) || rules_may_defer(&other))
-    return false;
-  other.parallel.partitions = 0;
-  stages_put_cycles_on_disk(&other);
-  return (named->cycles == NULL || other.engine == a->search.engine) &&
-         (!named->names_order || other.order.kind == a->search.order.kind) &&
-         other.store.migrates && other.store.may_sort && rules_may_sort(&other) &&
-         other.disk.folder != NULL && !SYSTEM_IS_BROWSER && plan_allows_restart(plan);
 }
 
 /* True if more memory would have let it go on. */
@@ -192,7 +175,7 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
   const bool lacks_memory = needs_more_memory(job, request, a);
   if (for_lanes != RESTART_NONE)
     return for_lanes;
-  if (lacks_memory && may_fit_on_disk(job->plan, a))
+  if (lacks_memory && a->search.store.yields_to_disk)
     return RESTART_ON_DISK;
   if (lacks_memory && may_fit_alone(job, a))
     return RESTART_MORE_MEMORY;

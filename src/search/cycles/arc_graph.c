@@ -4,15 +4,15 @@
  * difference to its target, and its goals. All are varints. A node without arcs has only the
  * length 0.
  *
- * A sweep repeats each block until that is stable. Its passes alternate in direction, so that
- * they follow long paths both ways. It skips a block unless a node in one of its regions has
+ * A sweep repeats each block until that is stable. Every fourth pass is reversed, to follow
+ * long paths that lead the other way. It skips a block unless a node in one of its regions has
  * changed since it was read.
  */
 #include "search/cycles/arc_graph.h"
 
 #include "base/array.h"
 
-enum { NODE_COST = 10, MIN_BLOCK = 64 };
+enum { NODE_COST = 10, MIN_BLOCK = 64, REVERSED_PASS = 4 };
 
 /* ---- writing ---- */
 
@@ -193,7 +193,7 @@ static bool has_marked_source(const struct arc_graph *g) {
 static bool goes_up(const struct arc_sweep *s, uint64_t turn) {
   const bool begins_up =
       s->rule == SWEEP_FOLLOW || s->rule == SWEEP_CUT || s->source != ARC_NONE;
-  return begins_up == ((s->pass + turn) % 2 == 0);
+  return begins_up == ((s->pass % REVERSED_PASS == REVERSED_PASS - 1) == (turn % 2 == 1));
 }
 
 /* Applies the rule once to the nodes of a block. True if that has changed one. */

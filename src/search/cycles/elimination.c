@@ -13,7 +13,10 @@
  */
 #include "search/cycles/elimination.h"
 
-enum { UNCUT_REMOVALS = 2 }; /* most graphs need no more */
+/* Cuts begin after so many removals that each took less than this fraction of the set. */
+enum { SMALL_REMOVALS = 4, SMALL_PART = 8 };
+/* The graph is written anew when the set has shrunk to this fraction of it. */
+enum { SPARSE_PART = 3 };
 
 /* ---- the sets ---- */
 
@@ -28,12 +31,12 @@ static uint64_t count(const struct elimination *e, const uint64_t *set) {
   return n;
 }
 
-/* Counts the set, and unmarks its nodes. True if it has become smaller. */
-static bool recount(struct elimination *e) {
+/* Counts the set, and unmarks its nodes. Returns how many it has lost. */
+static uint64_t recount(struct elimination *e) {
   const uint64_t before = e->size;
   e->size = count(e, e->graph.set);
   memset(e->graph.marked, 0, arc_graph_set_bytes(&e->graph));
-  return e->size < before;
+  return before - e->size;
 }
 
 static void keep_marked(struct elimination *e) {
@@ -60,6 +63,8 @@ static void begin(struct elimination *e, enum elimination_stage stage, enum swee
                   uint64_t goal) {
   const bool returns = stage == ELIMINATION_RETURNING;
   e->stage = stage;
+  if (rule == SWEEP_CUT)
+    e->written = e->size;
   arc_graph_begin_sweep(&e->graph, rule, goal, returns ? e->start : ARC_NONE,
                         returns || stage == ELIMINATION_TOURING ? e->end : ARC_NONE);
 }
@@ -136,11 +141,22 @@ static void examine_next_goal(struct elimination *e) {
     e->stage = ELIMINATION_NO_CYCLE;
 }
 
+/* A cut without marks only leaves out the removed nodes, so that later sweeps read less. */
+static void end_trimming(struct elimination *e) {
+  recount(e);
+  e->stable = 0;
+  if (e->size > 0 && e->size < e->written / SPARSE_PART)
+    begin(e, ELIMINATION_CUTTING, SWEEP_CUT, ARC_NONE);
+  else
+    examine_next_goal(e);
+}
+
 /* The pivots grow in number as the pieces do. */
 static void end_goal(struct elimination *e) {
-  if (!recount(e) || e->size == 0) {
+  const uint64_t removed = recount(e);
+  if (removed == 0 || e->size == 0) {
     examine_next_goal(e);
-  } else if (++e->removals <= UNCUT_REMOVALS) {
+  } else if (removed > e->size / SMALL_PART || ++e->removals <= SMALL_REMOVALS) {
     begin(e, ELIMINATION_TRIMMING, SWEEP_TRIM, ARC_NONE);
   } else {
     e->pivots = e->pivots > e->size / 4 ? 1 : e->pivots + e->pivots * 2 / 5 + 1;
@@ -163,9 +179,7 @@ static void advance(struct elimination *e) {
     begin(e, ELIMINATION_TRIMMING, SWEEP_TRIM, ARC_NONE);
     break;
   case ELIMINATION_TRIMMING:
-    recount(e);
-    e->stable = 0;
-    examine_next_goal(e);
+    end_trimming(e);
     break;
   case ELIMINATION_REACHING:
     if (!bits_test(e->join.log->summary.due_everywhere, e->goal)) {
@@ -206,6 +220,7 @@ struct elimination *elimination_open(struct arc_log *log, uint32_t scale) {
   arc_graph_init(&e->graph, &e->blocks, log->words, log->summary.n_nodes, scale);
   arc_join_init(&e->join, log, &e->graph);
   e->tour.blocks = &e->blocks;
+  e->size = e->written = log->summary.n_nodes;
   e->goal = 64 * (uint64_t)log->words - 1;
   if (fine)
     return e;
@@ -224,8 +239,9 @@ void elimination_close(struct elimination *e) {
 }
 
 bool elimination_serialize(struct elimination *e, struct sink *sink) {
-  uint64_t *const number[] = {&e->stage,  &e->goal,   &e->size,  &e->stable, &e->removals,
-                              &e->pivots, &e->random, &e->tours, &e->start,  &e->end};
+  uint64_t *const number[] = {&e->stage,  &e->goal,     &e->size,   &e->written,
+                              &e->stable, &e->removals, &e->pivots, &e->random,
+                              &e->tours,  &e->start,    &e->end};
   for (uint32_t i = 0; i < COUNT_OF(number); i++)
     sink_pass_number(sink, number[i]);
   sink_pass(sink, e->met, e->graph.words * sizeof *e->met);

@@ -25,11 +25,11 @@ struct elimination {
   struct arc_join join;
   struct arc_graph graph;
   uint64_t stage;
-  uint64_t goal;   /* that of the current sweep */
-  uint64_t size;   /* the nodes in the set, when they were last counted */
-  uint64_t stable; /* the goals that have been examined since a node was removed */
-  uint64_t removals,
-      pivots; /* how often a goal has removed nodes; the pivots of the next cut */
+  uint64_t goal;             /* that of the current sweep */
+  uint64_t size;             /* the nodes in the set, when they were last counted */
+  uint64_t written;          /* those on the tape */
+  uint64_t stable;           /* the goals that have been examined since a node was removed */
+  uint64_t removals, pivots; /* small ones so far; the pivots of the next cut */
   uint64_t random;
   uint64_t tours, start, end; /* the tours so far; the first and last node of this one */
   uint64_t met[FAIR_WORDS];   /* by its arcs */

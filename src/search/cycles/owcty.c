@@ -34,9 +34,7 @@ enum {
    * quadruple, so that all early checks cost less than the last one. */
   FIRST_CHECK = 4,
   FEW_STATES = 1 << 16,
-  RESERVE_NODES = 1 << 12, /* the nodes between two increases of the reserve */
-  NODES_PER_BYTE = 3,      /* of the memory that an elimination needs */
-  SLICE_COST = 2000000     /* of the steps between two polls */
+  SLICE_COST = 2000000 /* of the steps between two polls */
 };
 
 /* The arcs in a checkpoint of version 1.2.0 or earlier. */
@@ -53,7 +51,6 @@ struct owcty {
   bool is_complete;          /* all states are expanded, so that is the last */
   uint64_t next_check;       /* the expanded states at the next early check */
   uint64_t checked_arcs;     /* the arcs at the previous one */
-  uint64_t reserve;          /* bytes that are claimed for checks */
   uint64_t due[FAIR_WORDS];  /* of the state that is being expanded */
   struct old_arcs old;
   struct arc_log log;
@@ -71,19 +68,6 @@ static struct claim_scc component_of(const struct search *s, const uint8_t *row)
                                      : (struct claim_scc){.marks = CLAIM_SCC_SOME};
 }
 
-/* Makes the store leave the memory that a check will need, if it can be had. */
-static void hold_reserve(struct owcty *d) {
-  const uint64_t n = d->log.summary.n_nodes;
-  const uint64_t bytes = n < RESERVE_NODES ? 0 : sizeof *d->check + n / NODES_PER_BYTE;
-  if (budget_claim(d->worker->search->budget, BUDGET_OTHER, bytes - d->reserve))
-    d->reserve = bytes;
-}
-
-static void release_reserve(struct owcty *d) {
-  budget_return(d->worker->search->budget, BUDGET_OTHER, d->reserve);
-  d->reserve = 0;
-}
-
 /* Follows the state's arcs. `due` must have the conditions that it enables. */
 static void log_node(struct owcty *d, const uint8_t *row, uint32_t length, uint64_t number) {
   uint64_t met[FAIR_WORDS];
@@ -91,8 +75,6 @@ static void log_node(struct owcty *d, const uint8_t *row, uint32_t length, uint6
   arc_log_add_node(&d->log, name_of(d->worker->search, row, length), number, d->due, met);
   for (uint32_t i = 0; i < d->log.words; i++)
     d->due[i] = 0;
-  if (d->log.summary.n_nodes % RESERVE_NODES == 0)
-    hold_reserve(d);
 }
 
 /* False if the state may have events without a row, which enable conditions too. */
@@ -256,7 +238,8 @@ static bool check(struct owcty *d) {
   struct worker *w = d->worker;
   if (d->log.summary.n_arcs == 0)
     return true;
-  release_reserve(d);
+  if (search_defers(w->search))
+    w->search->store_kind->deferral->shrink(w->search->store);
   if (d->check == NULL)
     d->check = elimination_open(&d->log, w->search->options->store.scale);
   while (d->check != NULL && run_slice(d)) {
@@ -278,6 +261,15 @@ static bool check(struct owcty *d) {
   return fine;
 }
 
+/* If memory fails, the states migrate to a more compact store, and the check is repeated. */
+static bool check_with_retries(struct owcty *d) {
+  struct search *s = d->worker->search;
+  while (!check(d))
+    if (s->stop || !search_migrate(s, NULL, 0, 0))
+      return false;
+  return true;
+}
+
 /* The verdict does not depend on an early check, so one that fails is left out. */
 static void check_early(struct worker *w) {
   struct owcty *d = w->engine_data;
@@ -290,9 +282,7 @@ static void check_early(struct worker *w) {
   while (d->next_check <= w->stats.visited)
     d->next_check *= d->next_check < FEW_STATES ? 2 : 4;
   if (!s->options->keep_going && d->log.summary.n_arcs > d->checked_arcs)
-    (void)check(d);
-  if (d->check == NULL)
-    hold_reserve(d);
+    (void)check_with_retries(d);
 }
 
 /* ---- checkpoints ---- */
@@ -358,8 +348,7 @@ static bool serialize_owcty(struct worker *w, struct sink *sink) {
 
 /* ---- the engine ---- */
 
-/* A search that is resumed or woken may be within a check. If memory fails in the last one, the
- * states migrate to a more compact store, and it is repeated. */
+/* A search that is resumed or woken may be within a check. */
 static void run_owcty(struct worker *w) {
   struct owcty *d = w->engine_data;
   struct search *s = w->search;
@@ -369,13 +358,11 @@ static void run_owcty(struct worker *w) {
   if (!d->is_complete && d->check != NULL)
     (void)check(d);
   if (!d->is_complete && !s->stop && !search_is_decided(s)) {
-    hold_reserve(d);
     engine_explore_run(w);
     d->is_complete = !s->stop && !search_is_decided(s);
   }
-  while (d->is_complete && !s->stop && !check(d))
-    if (!s->stop && !search_migrate(s, NULL, 0, 0))
-      search_limit(s, SEARCH_MEMORY);
+  if (d->is_complete && !check_with_retries(d) && !s->stop)
+    search_limit(s, SEARCH_MEMORY);
 }
 
 static void close_owcty(struct worker *w) {
@@ -383,7 +370,6 @@ static void close_owcty(struct worker *w) {
   if (d == NULL)
     return;
   watches_remove(&w->watches, d);
-  release_reserve(d);
   free_old_arcs(d);
   elimination_close(d->check);
   arc_log_close(&d->log);

@@ -201,6 +201,8 @@ uint32_t search_note_growth(void *worker, struct rows *rows, uint32_t from, uint
 
 bool search_allows_store(const struct search *s, const struct store_kind *kind) {
   struct search_options options = *s->options;
+  if (options.store.yields_to_disk && !(kind->has & STORE_GETS)) /* `automaton` */
+    return false;
   if (!(s->worker->engine->needs & ENGINE_CYCLES) && !s->is_partition)
     return true;
   options.store = (struct search_store_options){.kind = kind};

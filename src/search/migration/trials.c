@@ -60,7 +60,7 @@ static bool is_tried(const struct store_kind *kind) {
 /* SEARCH_TREE means that the states which --forget must keep did not fit; without a cache size,
  * memory was the limit. Such a search deletes states, so `reached` estimates how many distinct
  * ones it found. A `sized` store has a fixed size, and is not tried; nor is any compared with
- * one that uses the disk. */
+ * one that uses the disk, or gives way to it. */
 void search_try_stores(search_function *search, const struct ts *ts,
                        const struct search_options *options, double began,
                        struct search_result *result) {
@@ -71,7 +71,7 @@ void search_try_stores(search_function *search, const struct ts *ts,
   const double end = clock_now() + trial_seconds(options, began);
   uint32_t left = 0;
   if (!out_of_memory || states < TRIAL_MIN_STATES || ts_external(ts) != NULL ||
-      f->memory.is_sorted)
+      f->memory.is_sorted || options->store.yields_to_disk)
     return;
   for (uint32_t i = 0; store_kinds[i] != NULL; i++)
     left += is_tried(store_kinds[i]) ? 1 : 0;

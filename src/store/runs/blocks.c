@@ -60,23 +60,35 @@ bool blocks_fail_as_damaged(struct blocks *b) {
   return blocks_fail(b);
 }
 
+/* These two verify a part of the block in `stored`. */
+static bool take_header(struct blocks *b, struct block_place place, struct block_header *h) {
+  memcpy(h, b->stored, sizeof *h);
+  return (block_is_plausible(b, h) && h->checksum == header_checksum(b, place, h)) ||
+         blocks_fail_as_damaged(b);
+}
+
+static bool verify_body(struct blocks *b, const struct block_header *h) {
+  return body_checksum(b, h) == h->body_checksum || blocks_fail_as_damaged(b);
+}
+
+static bool read_part(struct blocks *b, struct block_place place, size_t at, size_t bytes) {
+  return stream_read(&b->pages, place.stream, place.offset + at, b->stored + at, bytes) ||
+         blocks_fail(b);
+}
+
 bool block_read_header(struct blocks *b, struct block_place place, struct block_header *h) {
   const uint64_t rest = place.stream->size - place.offset;
   b->cost += HEADER_COST;
-  if (!stream_read(&b->pages, place.stream, place.offset, b->stored,
-                   MIN_OF(rest, sizeof *h + b->max_key)))
-    return blocks_fail(b);
-  memcpy(h, b->stored, sizeof *h);
-  if (!block_is_plausible(b, h) || h->checksum != header_checksum(b, place, h))
-    return blocks_fail_as_damaged(b);
-  return true;
+  return read_part(b, place, 0, MIN_OF(rest, sizeof *h + b->max_key)) &&
+         take_header(b, place, h);
 }
 
 bool block_read_stored(struct blocks *b, struct block_place place,
                        const struct block_header *h) {
-  uint8_t *to = block_body(b, h);
-  if (!stream_read(&b->pages, place.stream, place.offset + sizeof *h + h->last_size, to,
-                   h->stored_bytes))
-    return blocks_fail(b);
-  return body_checksum(b, h) == h->body_checksum || blocks_fail_as_damaged(b);
+  return read_part(b, place, sizeof *h + h->last_size, h->stored_bytes) && verify_body(b, h);
+}
+
+bool block_read_whole(struct blocks *b, struct block_place place, size_t bytes,
+                      struct block_header *h) {
+  return read_part(b, place, 0, bytes) && take_header(b, place, h) && verify_body(b, h);
 }

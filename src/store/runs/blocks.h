@@ -82,6 +82,8 @@ bool block_is_plausible(const struct blocks *, const struct block_header *);
  * the second adds the stored body. */
 bool block_read_header(struct blocks *, struct block_place, struct block_header *);
 bool block_read_stored(struct blocks *, struct block_place, const struct block_header *);
+/* Both at once, for a block of known size. */
+bool block_read_whole(struct blocks *, struct block_place, size_t bytes, struct block_header *);
 
 /* Of the block in `stored`. */
 static inline struct key block_last_key(const struct blocks *b, const struct block_header *h) {

@@ -66,6 +66,10 @@ void runs_divide_memory(struct run_set *s) {
   s->blocks.sparseness = (s->n_states + s->n_candidates) / (all / INDEX_PART / s->scale + 1);
 }
 
+size_t runs_first_table(const struct run_set *s) {
+  return clamp(FIRST_TABLE, collector_min_bytes(s->blocks.max_key), s->quota.table);
+}
+
 bool runs_open(struct run_set *s, const struct store_config *config) {
   const uint32_t max_key = keys_max_bytes(config->shape);
   s->whole = config->budget;
@@ -90,8 +94,7 @@ bool runs_open(struct run_set *s, const struct store_config *config) {
     s->links = run_open(&s->blocks, ENTRY_LINK);
   runs_divide_memory(s);
   return s->merge.key != NULL && !s->blocks.has_failed &&
-         collector_reset(&s->table, s->budget,
-                         clamp(FIRST_TABLE, collector_min_bytes(max_key), s->quota.table));
+         collector_reset(&s->table, s->budget, runs_first_table(s));
 }
 
 void runs_close(struct run_set *s) {

@@ -63,6 +63,8 @@ bool runs_open(struct run_set *, const struct store_config *);
 void runs_close(struct run_set *);
 /* Adapts the quotas to the memory that the search has left. */
 void runs_divide_memory(struct run_set *);
+/* The bytes with which the table begins. */
+size_t runs_first_table(const struct run_set *);
 /* Replaces the filter by an empty one of so many words. There is none for 0, or without memory.
  */
 void runs_reset_filter(struct run_set *, uint64_t words);

@@ -4,10 +4,9 @@
 #include <assert.h>
 
 enum {
-  PAGES_PER_BUDGET = 2048,
+  PAGES_PER_BUDGET = 1024,
   MAX_PAGE = 256 << 10,
-  MEMORY_PART =
-      32, /* the fraction of the budget for pages, as long as the disk takes the rest */
+  MEMORY_PART = 64, /* of what is free: for pages, as long as the disk takes the rest */
   MIN_BLOCK = 32
 };
 
@@ -18,7 +17,7 @@ bool tapes_open(struct blocks *b, struct budget *budget, struct disk *disk, uint
   *b = (struct blocks){.pages = {.budget = budget,
                                  .file = {.disk = disk},
                                  .page_bytes = MAX_OF(page / DISK_PAGE, 1u) * DISK_PAGE,
-                                 .quota = memory / MEMORY_PART,
+                                 .quota = budget_left_nominal(budget) / MEMORY_PART / scale,
                                  .full_quota = memory},
                        .max_key = KEY_SLACK,
                        .body_target = MAX_OF(TAPE_BLOCK / scale, (uint32_t)MIN_BLOCK)};
@@ -67,8 +66,8 @@ static bool read_block(struct tape_reader *r) {
   struct blocks *b = t->blocks;
   const bool is_last = r->at >= t->written;
   struct block_header h;
-  if (b->has_failed || (!is_last && (!block_read_header(b, place_of(t, r->at), &h) ||
-                                     !block_read_stored(b, place_of(t, r->at), &h))))
+  if (b->has_failed ||
+      (!is_last && !block_read_whole(b, place_of(t, r->at), sizeof h + b->body_target, &h)))
     return false;
   assert(r->at < tape_size(t));
   r->start = r->at - r->at % b->body_target;
