@@ -103,6 +103,10 @@ CHECKPOINTS["pruned-sweep"] = "counters.dve --forget sweep-line --progress c,a -
 CHECKPOINTS["threads"] = "counters.dve --threads 3"
 CHECKPOINTS["threads-tree-por"] = "counters.dve --threads 2 --store tree --reduce auto --invariant 'c < 8'"
 CHECKPOINTS["threads-owcty"] = f"counters.dve --threads 2 {HOLDS}"
+# The last two end before their limit, so their checkpoints are from the last sweeps over the arcs.
+for name, words in [("arcs-logging", f"{HOLDS} --fairness weak"), ("arcs-sweeping", "--ltl '[]<>(a == 3)' --fairness weak"),
+                    ("arcs-violated", f"{FAILS} --fairness strong --keep-going")]:
+    CHECKPOINTS[name], VARIABLES[name] = f"counters.dve {words} --store sorted --memory 1G", {"CAIRN_SCALE": "300"}
 CHECKPOINTS["threads-net"] = "ring.pnml --threads 2"
 CHECKPOINTS["implied-safety"] = "workers.pml --ltl '<> (a == 0)' --reduce merge"
 CHECKPOINTS["workers-auto-strong"] = f"workers.pml --reduce auto {HOLDS} --fairness strong"
@@ -235,7 +239,8 @@ SNAPSHOTS = {
 }
 
 # The last checkpoint is written before this many visits of a search; by default 150.
-VISITS = {"encoded": 18000, "shared": 300, "shared-threads": 300, "ranks-shared": 300,
+VISITS = {"arcs-sweeping": 100000, "arcs-violated": 100000,
+          "encoded": 18000, "shared": 300, "shared-threads": 300, "ranks-shared": 300,
           "missed-goto-finished": 100000, "missed-channel": 100, "missed-computed": 50,
           "missed-xs": 100, "missed-xs-planned": 100, "lost-initial-finished": 1000, "lost-location": 20}
 

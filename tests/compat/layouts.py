@@ -27,6 +27,10 @@ STRUCTS = [
     ("search/nodes/tdtree.h", "tdtree_node", 32,
      "pred:0:4 refs:4:4 event:8:8 depth:16:4 flags:20:1 entry:21:1 degree:22:1 child_shares:23:1 ref:24:8"),
     ("search/cycles/scc.c", "root", 32, "number:0:8 goals:8:8 enter:16:8 stage:24:1"),
+    ("search/cycles/arc_graph.h", "arc_sweep", 2112,
+     "rule:0:8 goal:8:8 target:16:8 source:24:8 pass:32:8 done:40:8 now:48:8 pass_began:56:8 changed_at:64:2048"),
+    ("search/cycles/arc_graph.h", "arc_graph_block", 56, "at:0:8 bytes:8:8 read_at:16:8 regions:24:32"),
+    ("search/cycles/arc_log.h", "arc_entry", 12, "hash:0:8 node:8:4"),
     ("search/forget/counters.h", "counters_cost", 32, "visited:0:8 events:8:8 seconds:16:8 is_complete:24:1"),
     ("search/frontier/levels.c", "level", 32, "begin:0:8 head:8:8 cursor:16:8 noted:24:8"),
     ("store/store.h", "store_halves", 8, "middle:0:4 has_front:4:2 is_fixed:6:2"),
@@ -49,6 +53,10 @@ ENUMERATIONS = [
     ("search/search.h", """SEARCH_NO_ERROR SEARCH_ASSERTION SEARCH_DEADLOCK SEARCH_INVARIANT SEARCH_MODEL_ERROR
         SEARCH_INVALID_END SEARCH_CLAIM SEARCH_ACCEPTANCE SEARCH_NONPROGRESS SEARCH_EXCLUSIVE SEARCH_UNBOUNDED
         SEARCH_UNSOUND SEARCH_NOT_LIVE SEARCH_NOT_REVERSIBLE"""),
+    ("search/cycles/arc_graph.h", "SWEEP_TRIM SWEEP_REACH SWEEP_FOLLOW SWEEP_DROP SWEEP_CUT"),
+    ("search/cycles/elimination.h", """ELIMINATION_JOINING ELIMINATION_TRIMMING ELIMINATION_REACHING
+        ELIMINATION_DROPPING ELIMINATION_PIVOTING ELIMINATION_CUTTING ELIMINATION_TOURING ELIMINATION_RETURNING
+        ELIMINATION_DESCENDING ELIMINATION_NO_CYCLE ELIMINATION_CYCLE"""),
     ("ts/ts.h", "TS_MERGE_DEFAULT TS_MERGE_FAIR TS_MERGE_LEGACY"),
     ("report/result/plan.h", "PLAN_FIRST PLAN_MAIN PLAN_PROBE"),
 ]

@@ -24,7 +24,8 @@ Model = namedtuple("Model", "suffix text options formula padded processes pairs 
 TRUE = Condition("true", lambda values: True)
 NAMES = "ab"
 REDUCED = [["--plan-after", "1"], ["--plan-after", "1", "--threads", "2"], ["--reduce", "auto"],
-           ["--reduce", "auto", "--store", "collapse"], ["--plan", "none", "--store", "comback"]]
+           ["--reduce", "auto", "--store", "collapse"], ["--plan", "none", "--store", "comback"],
+           ["--store", "sorted"], ["--reduce", "auto", "--store", "sorted"]]
 UNMET = "no run meets"
 counts = Counter()
 

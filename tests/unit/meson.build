@@ -28,6 +28,7 @@ unit_tests = [
    ['../toy.c', 'search_graph.c', 'search_store.c']],
   ['sorted', [search_lib, store_lib, ts_lib, base_lib], ['../toy.c', 'search_graph.c']],
   ['cycle_moves', [search_lib, store_lib, ts_lib, base_lib], ['search_graph.c']],
+  ['elimination', [search_lib, store_lib, ts_lib, base_lib]],
   ['forget', [search_lib, store_lib, ts_lib, base_lib],
    ['../toy.c', 'search_graph.c', 'search_store.c']],
   ['hash', [ts_lib, base_lib]],

@@ -25,6 +25,7 @@
 
 #include "base/array.h"
 #include "base/clock.h"
+#include "base/system/sort.h"
 
 #include <stdlib.h>
 #include <xxhash.h>
@@ -125,7 +126,7 @@ static size_t list_entries(struct owcty *d, struct arc_entry *list) {
   }
   const size_t n =
       elimination_is_sound(d->check) ? arc_log_entries(&d->log, g->marked, list) : 0;
-  qsort(list, n, sizeof *list, compare_nodes);
+  sort_items(list, n, sizeof *list, compare_nodes);
   return n;
 }
 

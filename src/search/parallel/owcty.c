@@ -1,7 +1,11 @@
 /* owcty.c - finds accepting cycles in a parallel search.
  *
- * This file runs the algorithm of cycles/owcty.c in passes of several rounds each. If the set
- * does not become empty, one more pass gives each of its states a predecessor. That is the
+ * One Way Catch Them Young (Černá and Pelánek 2003), with accepting events instead of states.
+ * Starting from the set of all states, two passes of several rounds each repeat until nothing
+ * changes. One keeps only the states that are reachable, within the set, from the target of an
+ * accepting arc in it. The other removes the states without a predecessor in the set.
+ *
+ * If the set does not become empty, one more pass gives each of its states a predecessor. That is the
  * source of an accepting arc for the states where the pass begins, and otherwise the state from
  * which it was first reached. Links of the second kind alone form no cycle, so following the
  * links backwards ends in an accepting cycle.

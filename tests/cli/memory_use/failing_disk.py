@@ -101,6 +101,17 @@ def check_a_damaged_path_log_gives_no_verdict(t):
 
 
 @large
+def check_damaged_arcs_give_no_verdict(t):
+    preload(t)
+    t.environment["CAIRN_SCALE"] = "3000"
+    t.file("m.pml", "byte x, y; active proctype A() { do :: x < 60 -> x++ od }\n"
+                    "active proctype B() { do :: y = (y + 1) % 9 od }\n")
+    for formula, status in ("<> (x == 60)", 0), ("<> (x > 60)", 1):
+        expect_damage_noticed(t, ["check", "m.pml", *FILES, "--ltl", formula, "--fairness", "weak", "--cycles", "owcty",
+                                  "--memory", "64M", "--warn", "no-vacuity"], status, 6)
+
+
+@large
 def check_a_damaged_queue_gives_no_proof(t):
     preload(t)
     t.file("m.pml", WIDE)

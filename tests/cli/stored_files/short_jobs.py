@@ -72,7 +72,7 @@ def check_jobs_get_through_every_drain(t):
                           (f"--claim none --allow-lossy --memory {t.room(3)}", ["tree", "compact", "bitline"]),
                           (f"--claim moves --cycles ndfs --allow-lossy --memory {t.room(8)}", ["tree", "compact"]),
                           ("--claim moves --cycles scc --fairness weak", ["tree"]),
-                          ("--claim moves --cycles owcty", ["collapse"]),
+                          ("--claim moves --cycles owcty", ["tree", "sorted"]),
                           ("--claim moves --cycles owcty --threads 2", ["collapse"])]:
         expect_forced(t, words, stores)
 

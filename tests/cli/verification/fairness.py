@@ -264,8 +264,8 @@ def check_options_that_conflict(t):
     for words in ["--fairness", "weak"], ["--fairness", "none"], ["--fairness", "strong", "--unfair", "P"]:
         t.error("check", "m.pml", *words, says="the model states its own fairness (m.pml:1)")
     t.error("check", "m.pml", "--memory-model", "tso", says="do not apply under weak memory")
-    for cycles in "ndfs", "owcty":
-        t.error("check", "m.pml", "--cycles", cycles, says="fairness needs strongly connected components")
+    t.error("check", "m.pml", "--cycles", "ndfs", says="cannot tell fair cycles from unfair ones")
+    t.check("m.pml", "--cycles", "owcty")
     t.error("spin", "-a", "m.pml", status=1, says="Spin has no marks of fairness")
 
 

@@ -101,11 +101,11 @@ def check_every_language_takes_premises(t):
 
 
 def check_other_methods_get_the_translation(t):
-    methods = [["--cycles", "ndfs"], ["--cycles", "owcty"], ["--order", "bfs"], ["--store", "automaton"]]
-    for words in methods:
+    translating = [["--cycles", "ndfs"], ["--store", "automaton"]]
+    for words in [*translating, ["--cycles", "owcty"], ["--order", "bfs"], ["--store", "sorted"]]:
         t.check(ring(t, 3), "--claim", "round", *words)
         t.check(ring(t, 3, without=1), "--claim", "round", *words, status=1)
-        assert "\npremises\n" not in (t.folder / "m.trail").read_text()
+        assert ("\npremises\n" not in (t.folder / "m.trail").read_text()) == (words in translating), words
         t.run("trail", "m.pml", "m.trail")
     t.file("w.pml", "bit x, y;\nactive proctype P() { do :: x = 1; x = 0 :: y = 1; y = 0 od }\n"
            "ltl both { (([]<> !x -> []<> x) && ([]<> x -> []<> y)) -> <> [] !y }\n")

@@ -143,6 +143,7 @@ def trials(seed):
         ({}, []),
         ({}, ["--reduce", r.choice(REDUCTIONS), "--no-audit"]),
         (main, ["--plan-after", "1", "--threads", "1", "--no-audit"]),
+        (main, ["--store", "sorted", "--memory", "512M", *["--reduce", "auto"] * (seed % 2)]),
         ({"SYMBOLIC": stress}, ["--engine", "symbolic", "--plan", "none"]),
         ({"SYMBOLIC": r.choice([stress, forced, forced])}, ["--engine", "symbolic"]),
         ({"CPUS": "2", "SCALE": "100000", "SYMBOLIC": r.choice(["first", "last", "last"])}, ["--threads", "2"])]]
