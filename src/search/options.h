@@ -46,10 +46,7 @@ struct search_store_options {
   bool may_sort;      /* it may migrate to `sorted`, if rules_may_sort() holds */
   uint32_t scale;     /* for tests; as in struct store_config */
   bool skips_tree;    /* it goes straight on to `sorted` or to a lossy store, where it may */
-  /* A search on disk follows if memory runs out, so this one does not migrate to a slower
-   * store.
-   */
-  bool yields_to_disk;
+  bool has_disk_fallback; /* if memory runs out, a search on disk follows this one */
   /* for tests: migrate, or build the tree of open states, after this many states; 0: when
    * memory is short */
   uint64_t migrate_after;
@@ -147,7 +144,7 @@ struct search_pause_options {
   /* If not NULL, a sequential search that `call` abandons is suspended instead, and left here
    * with all its memory. The result is then a copy without the widths of the levels. A search
    * that finds one here continues it; the options must be at the same address, and only their
-   * time limit, pauses, checkpoints, disk, store.may_sort and store.yields_to_disk may have
+   * time limit, pauses, checkpoints, disk, store.may_sort and store.has_disk_fallback may have
    * changed. */
   struct search_suspended **suspended;
 };

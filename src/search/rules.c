@@ -35,17 +35,18 @@ static bool cycles_out_of_order(const struct rules_case *c) {
 }
 
 static bool cycles_without_bits(const struct rules_case *c) {
-  return (engine_needs(c) & ENGINE_BITS) && !rules_keeps_bits(c->search->store.kind);
+  const struct store_kind *store = c->search->store.kind;
+  assert(!rules_keeps_bits(store) || (store->has & STORE_GETS));
+  return (engine_needs(c) & ENGINE_BITS) && !rules_keeps_bits(store);
 }
 
-static bool cycles_without_states(const struct rules_case *c) {
-  return (engine_needs(c) & ENGINE_GETS) && !(c->search->store.kind->has & STORE_GETS);
+static bool looks_for_fair_cycles(const struct rules_case *c) {
+  return looks_for_cycles(c) &&
+         (c->search->fairness != SEARCH_UNFAIR || (c->asked & RULES_STATED));
 }
 
 static bool fairness_unsupported(const struct rules_case *c) {
-  return looks_for_cycles(c) &&
-         (c->search->fairness != SEARCH_UNFAIR || (c->asked & RULES_STATED)) &&
-         !(engine_needs(c) & ENGINE_FAIR);
+  return looks_for_fair_cycles(c) && !(engine_needs(c) & ENGINE_FAIR);
 }
 
 static bool cycles_and_forgets(const struct rules_case *c) {
@@ -201,7 +202,7 @@ static bool threads_and_checks(const struct rules_case *c) {
 }
 
 static bool threads_and_fairness(const struct rules_case *c) {
-  return is_partitioned(c) && looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR;
+  return is_partitioned(c) && looks_for_fair_cycles(c);
 }
 
 static bool threads_and_path(const struct rules_case *c) {
@@ -636,10 +637,6 @@ const struct rule rules[] = {
      "use --store auto, full or collapse, or {--threads 1|leave out --mpi}",
      "--threads 2 --ltl []<>x==0 --cycles owcty --store tree",
      "--threads 2 --ltl []<>x==0 --cycles owcty --store collapse", false},
-    {"cycles, states", cycles_without_states,
-     "--cycles {cycles} expands stored states again, and --store {store} cannot retrieve them",
-     "use --store {stores with bits}", "--ltl []<>x==0 --cycles scc --store automaton",
-     "--ltl []<>x==0 --cycles scc --store collapse", false},
     {"fairness", fairness_unsupported,
      "--cycles {cycles} cannot tell fair cycles from unfair ones",
      "use --cycles {engines that judge fairness}",
@@ -682,7 +679,7 @@ const struct rule rules[] = {
      "{on one thread, except --check por in a single search|without --mpi}",
      "leave out one of them", "--threads 2 --self-check", "--self-check", false},
     {"threads, fairness", threads_and_fairness,
-     "--fairness needs strongly connected components, which are computed on one {thread|rank}",
+     "--fairness needs the whole graph of states on one {thread|rank}",
      "{use --threads 1 or auto|leave out --mpi}",
      "--threads 2 --ltl []<>x==0 --fairness weak --plan none", "--ltl []<>x==0 --fairness weak",
      false},

@@ -50,7 +50,7 @@ enum rules_asked {
   RULES_SYMMETRY = 33554432,     /* symmetry reduction is asked for by name */
   RULES_CHECKS_SYMMETRY = 67108864, /* --check symmetry is the only self-check */
   RULES_EXEMPT = 134217728,         /* some processes are exempt from fairness */
-  RULES_STATED = 268435456          /* the claim assumes the fairness that the model states */
+  RULES_STATED = 268435456          /* the claim has premises, or assumes stated fairness */
 };
 
 struct rule {

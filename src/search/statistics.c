@@ -19,6 +19,7 @@ static const struct record_field sequential[] = {
     FIELD("errors", errors, 48),
     FIELD("depth", depth, 56),
     FIELD("nested", nested, 64),
+    FIELD("in_doubt", in_doubt, RECORD_ADDED),
     FIELD("hiding_errors", hiding_errors, RECORD_ADDED),
     FIELD("counted_faults", counted_faults, RECORD_ADDED),
     FIELD("por.revisits", por.revisits, RECORD_ADDED),

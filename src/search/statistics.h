@@ -117,8 +117,9 @@ struct search_stats {
   uint64_t hiding_errors; /* errors that may have hidden another in the same event */
   /* a bit for each fault that `errors` includes */
   uint64_t counted_faults[SEARCH_COUNTED_FAULTS / 64];
-  uint64_t depth;  /* longest path from an initial state that was followed, in events */
-  uint64_t nested; /* expansions by the nested search for cycles */
+  uint64_t depth;    /* longest path from an initial state that was followed, in events */
+  uint64_t nested;   /* expansions by the nested search for cycles */
+  uint64_t in_doubt; /* while `owcty` sweeps its arcs: the states that may be on a cycle */
   double seconds;
   double expected_omissions;
   struct ts_effort inner; /* not summed over partitions */

@@ -261,6 +261,9 @@ JSON = [
     "sim queue.pml --seed 1",
     "trail queue.pml promela-include.trail",
 ]
+# These commands were inconclusive, since their methods could not check a claim. It is violated.
+NOW_VIOLATED = ["check never.pml --order bfs --store tree"]
+
 # A later release may decide these in another way: by a walk, a proof or a reduced search. Their keys must stay, but may
 # become null or empty.
 DECIDED = [

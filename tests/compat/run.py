@@ -15,6 +15,7 @@ import zlib
 from pathlib import Path
 
 from cases import DECIDED
+from cases import NOW_VIOLATED
 from cases import VARIABLES
 from common import HERE, all_cases, claims, keys, one_engine, stored, summary, workspace
 
@@ -172,7 +173,7 @@ def check_json(w, golden, arguments, expected, _):
 
 
 def check_command(w, golden, arguments, status, _):
-    done = w.run(arguments)
+    done, status = w.run(arguments), 1 if arguments in NOW_VIOLATED else status
     assert done.returncode == status, f"status {done.returncode}, expected {status}: {done.stderr}"
 
 

@@ -156,7 +156,7 @@ static bool may_be_lossy(const struct job *job, const struct job_task *task) {
 /* True for a search for cycles that cannot use the disk, if the options leave Cairn the choice
  * of one that can. A variable that keeps growing is no obstacle, since breadth-first search may
  * find a cycle that lies beside the endless path. */
-static bool yields_to_disk(const struct plan *plan, const struct search_options *search) {
+static bool has_disk_fallback(const struct plan *plan, const struct search_options *search) {
   const struct config_methods *named = &plan->config->methods;
   struct search_options other = *search;
   if (other.engine == NULL || !(other.engine->needs & ENGINE_CYCLES) || rules_may_defer(&other))
@@ -180,7 +180,7 @@ void job_connect(struct job *job, struct attempt *a) {
   search->disk = disk_of(job->plan, search);
   search->store.may_sort = a->stage == PLAN_MAIN && !job->plan->o->is_for_spin &&
                            !may_be_lossy(job, tasks_of(&job->tasks, a));
-  search->store.yields_to_disk = yields_to_disk(job->plan, search);
+  search->store.has_disk_fallback = has_disk_fallback(job->plan, search);
   search->sorted = note_sorted;
 }
 

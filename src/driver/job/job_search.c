@@ -298,18 +298,20 @@ static bool is_decisive(const struct job_tasks *tasks, const struct job_request 
 }
 
 /* Returns the attempt to report: the one that was repeated, if the retry ran out of memory even
- * sooner. But the failure of a disk that only the retry has used must be reported. */
+ * sooner. It inherits the failure of a disk that only the retry has used. */
 static struct attempt *furthest(struct job_tasks *tasks, struct attempt *a) {
   const struct job_task *task = tasks_of(tasks, a);
   const struct attempt *before = task->attempt;
   if (before == NULL || task->is_done || !before->is_repeated ||
       before->result.limit != SEARCH_MEMORY || a->result.limit != SEARCH_MEMORY ||
       a->result.error.kind != SEARCH_NO_ERROR || a->role != ATTEMPT_LEADING ||
-      (before->search.store.yields_to_disk && a->result.disk.error != 0) ||
       outcome_reached(&a->result.stats) >= outcome_reached(&before->result.stats))
     return a;
+  const struct disk disk = a->result.disk;
   tasks_drop(tasks, a);
   tasks_activate(tasks, tasks_take(tasks, attempt_task(before)));
+  if (before->search.store.has_disk_fallback)
+    tasks->active->result.disk = disk;
   return tasks->active;
 }
 

@@ -175,7 +175,8 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
   const bool lacks_memory = needs_more_memory(job, request, a);
   if (for_lanes != RESTART_NONE)
     return for_lanes;
-  if (lacks_memory && a->search.store.yields_to_disk)
+  if (a->result.ended_by == SEARCH_MEMORY && a->search.store.has_disk_fallback &&
+      !request->is_tentative)
     return RESTART_ON_DISK;
   if (lacks_memory && may_fit_alone(job, a))
     return RESTART_MORE_MEMORY;

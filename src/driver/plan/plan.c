@@ -186,7 +186,8 @@ struct rules_case plan_case(const struct plan *p, const struct plan_task *task,
   c.search = search;
   c.asked &= ~(unsigned)(RULES_COUNTS | RULES_MERGED | RULES_NO_PREDECESSORS |
                          RULES_COMPONENTS | RULES_FORMULAS | RULES_STATED);
-  c.asked |= claim != NULL && claim->assumes_fairness ? RULES_STATED : 0u;
+  c.asked |=
+      claim != NULL && (claim->assumes_fairness || claim->n_pairs > 0) ? RULES_STATED : 0u;
   c.asked |= loaded_keeps_basic(p->loaded) ? RULES_BASIC : 0u;
   c.asked |= plan_needs_components(p, task) ? RULES_COMPONENTS : 0u;
   c.asked |= plan_answers_queries(p, task) && task->query == NULL ? RULES_FORMULAS : 0u;

@@ -112,13 +112,14 @@ static void advise_on_disk(const struct outcome *run, struct advice *a) {
   const struct disk *disk = &run->search->disk;
   const bool is_mostly_levels =
       r->stats.level.n > r->stats.stored / 4; /* they stay in memory */
+  const bool logs_arcs = run->search->engine != NULL && rules_may_defer(run->search);
   if (r->disk.error == DISK_AT_LIMIT)
     add_option(a, true, "more --disk");
   else if (r->disk.error != 0)
     add_option(a, true, "another --disk-folder");
   else if (r->seems_unbounded)
     add_option(a, !is_mostly_levels, "--disk SIZE to go on regardless");
-  else if (r->stats.memory.is_sorted && disk->folder == NULL)
+  else if ((r->stats.memory.is_sorted || logs_arcs) && disk->folder == NULL)
     add_option(a, true,
                disk->is_in_memory ? "a --disk-folder that is not in memory" : "more --disk");
   else if (r->parallel.partitions > 1 && r->parallel.ranks == 0 &&

@@ -130,7 +130,9 @@ static void add_disk(struct line *line, const struct search_stats *f) {
   const struct search_levels *level = &f->level;
   if (f->memory.disk > 0)
     add(line, "disk %s", number_bytes(f->memory.disk).at);
-  if (f->memory.is_sorted)
+  if (f->in_doubt > 0)
+    add(line, "%s may be on a cycle", number_grouped(f->in_doubt).at);
+  else if (f->memory.is_sorted)
     add(line, "levels %s",
         level->current > level->previous   ? "grow"
         : level->current < level->previous ? "shrink"

@@ -244,6 +244,7 @@ static bool check(struct owcty *d) {
   if (d->check == NULL)
     d->check = elimination_open(&d->log, w->search->options->store.scale);
   while (d->check != NULL && run_slice(d)) {
+    w->stats.in_doubt = d->check->size;
     worker_check_limits(w);
     worker_pause(w);
     worker_checkpoint(w);
@@ -256,6 +257,7 @@ static bool check(struct owcty *d) {
     doubt_names(d);
   elimination_close(d->check);
   d->check = NULL;
+  w->stats.in_doubt = 0;
   d->checked_arcs = d->log.summary.n_arcs;
   if (d->log.blocks.has_failed || w->search->disk.has_lost_data)
     search_limit(w->search, SEARCH_MEMORY);

@@ -147,7 +147,7 @@ bool worker_note_cycle(struct worker *w, const struct ts_event *event, uint64_t 
     return false;
   if (w->was_aborted)
     return true;
-  if (!exact && !worker_trail_cycles(w, &trail))
+  if (!exact && n > 0 && !worker_trail_cycles(w, &trail))
     return true;
   if (!worker_count_error(w))
     return true;

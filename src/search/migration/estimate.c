@@ -199,9 +199,16 @@ uint32_t search_note_growth(void *worker, struct rows *rows, uint32_t from, uint
   return to;
 }
 
+/* The arcs on disk take several times the space of compressed states in memory. */
+bool search_yields_to_disk(const struct search_options *o, const struct search_result *r) {
+  struct disk disk = o->disk;
+  return o->store.has_disk_fallback && r->error.kind == SEARCH_NO_ERROR && disk_probe(&disk) &&
+         disk.room / SEARCH_AMPLE_DISK >= budget_limit(r->budget);
+}
+
 bool search_allows_store(const struct search *s, const struct store_kind *kind) {
   struct search_options options = *s->options;
-  if (options.store.yields_to_disk && !(kind->has & STORE_GETS)) /* `automaton` */
+  if (!(kind->has & STORE_GETS) && search_yields_to_disk(s->options, s->result)) /* automaton */
     return false;
   if (!(s->worker->engine->needs & ENGINE_CYCLES) && !s->is_partition)
     return true;

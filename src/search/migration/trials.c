@@ -71,7 +71,7 @@ void search_try_stores(search_function *search, const struct ts *ts,
   const double end = clock_now() + trial_seconds(options, began);
   uint32_t left = 0;
   if (!out_of_memory || states < TRIAL_MIN_STATES || ts_external(ts) != NULL ||
-      f->memory.is_sorted || options->store.yields_to_disk)
+      f->memory.is_sorted || search_yields_to_disk(options, result))
     return;
   for (uint32_t i = 0; store_kinds[i] != NULL; i++)
     left += is_tried(store_kinds[i]) ? 1 : 0;

@@ -5,6 +5,7 @@
 
 enum {
   PAGES_PER_BUDGET = 1024,
+  PAGES_WITHOUT_DISK = 8192, /* the last page of each tape then wastes memory */
   MAX_PAGE = 256 << 10,
   MEMORY_PART = 64, /* of what is free: for pages, as long as the disk takes the rest */
   MIN_BLOCK = 32
@@ -13,7 +14,8 @@ enum {
 bool tapes_open(struct blocks *b, struct budget *budget, struct disk *disk, uint32_t scale) {
   scale = MAX_OF(scale, 1u);
   const uint64_t memory = budget_limit(budget) / scale;
-  const uint64_t page = MIN_OF(memory / PAGES_PER_BUDGET, (uint64_t)MAX_PAGE);
+  const uint64_t pages = disk->folder != NULL ? PAGES_PER_BUDGET : PAGES_WITHOUT_DISK;
+  const uint64_t page = MIN_OF(memory / pages, (uint64_t)MAX_PAGE);
   *b = (struct blocks){.pages = {.budget = budget,
                                  .file = {.disk = disk},
                                  .page_bytes = MAX_OF(page / DISK_PAGE, 1u) * DISK_PAGE,

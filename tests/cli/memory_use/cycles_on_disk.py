@@ -51,6 +51,22 @@ def check_a_lasso_is_read_from_the_disk(t):
 def check_the_limit_of_the_disk_is_the_reason(t):
     answer, notes = run_grid(t, "--claim", "ends", "--fairness", "weak", "--disk", "1M", status=3)
     assert AGAIN in notes and "would exceed 1.0 MiB (--disk)" in answer["reason"], answer["reason"]
+    assert answer["states"]["stored"] > 14 ** 5 / 4, "the search in memory got further"
+
+
+@huge
+def check_a_small_disk_leaves_the_slow_store_its_chance(t):
+    t.file("m.dve", "".join(f"process P{i} {{ int n; state a; init a; trans a -> a {{ guard n < 15; "
+                            "effect n = n + 1; }; }\n" for i in range(5)) + "system async;\n")
+    answer = t.check("m.dve", "--ltl", "<> (P0.n + P1.n + P2.n + P3.n + P4.n == 75)", "--plan", "none", *PLAIN,
+                     "--memory", t.room(4), "--disk", "1M")
+    assert answer["store_in_use"] == "automaton", answer["moves"]
+
+
+@huge
+def check_a_bound_on_the_depth_does_not_prevent_it(t):
+    answer, notes = run_grid(t, "--claim", "ends", "--fairness", "weak", "--max-depth", "64", status=3)
+    assert AGAIN in notes and answer["states"]["stored"] == 14 ** 5 - 1, notes
 
 
 @huge
@@ -77,6 +93,19 @@ def check_a_process_that_a_reduced_set_skips_is_still_enabled(t):
                     "active proctype B() { done = 1 }\n")
     answer = t.check("m.pml", "--ltl", "<> done", "--fairness", "weak", "--reduce", "por:always", "--store", "sorted")
     assert answer["reduced"]["alone"] > 0, answer["reduced"]
+
+
+def check_fairness_keeps_the_search_on_one_thread(t):
+    t.file("premise.pml", CHAIN + "ltl f { ([]<> (x % 2 == 0) && []<> (x % 2 == 1)) -> <> (x == N) }")
+    t.file("stated.pml", CHAIN.replace("active", "active fair") + "ltl f { <> (x == N) }")
+    for model in "premise.pml", "stated.pml":
+        for words in ["--order", "bfs"], ["--cycles", "owcty"]:
+            t.check(model, "-D", "N=9", "--claim", "f", *words, "--threads", "2", "--no-parents")
+
+
+def check_a_cycle_counts_in_a_lossy_store_without_parents(t):
+    t.check(t.file("m.pml", CHAIN), "-D", "N=9", "--ltl", "<> (x == N)", "--cycles", "owcty", "--store", "compact",
+            "--no-parents", status=1)
 
 
 def check_short_jobs_get_through_every_stage(t):

@@ -235,7 +235,8 @@ def check_a_want_of_memory_comes_with_advice(t):
     for words in [["--cycles", "scc"], ["--cycles", "owcty", "--order", "bfs"]]:  # nothing that would be refused
         said = t.run("check", "--memory", t.room(7), "--ltl", "[]<>P0.n<250", "--store", "full", *words, "m.dve", status=3).stdout
         for store in re.findall(r"--store (\w+)", said[said.index("advice  "):]):
-            t.run("check", "--ltl", "[]<>P0.n<250", "--store", store, *words, "--max-states", "10", "m.dve", status=3)
+            cycles = ["--cycles", "owcty"] if store == "sorted" and "--cycles owcty" in said else words
+            t.run("check", "--ltl", "[]<>P0.n<250", "--store", store, *cycles, "--max-states", "10", "m.dve", status=3)
         assert "automaton" not in said[said.index("advice  "):], said
     said = t.run("check", "--memory", t.room(35), "--max-states", "100", "m.dve", status=3).stdout
     assert ("lower the model's bound on P0.n (see docs/tasks/patterns.md#timers)\n"

@@ -9,7 +9,8 @@ from harness import huge, large, main
 INPUTS = Path(__file__).resolve().parents[2] / "faults/inputs"
 DIALS = str(INPUTS / "dials-with-marks-lossy.pml")
 CLERKS = str(INPUTS / "clerks-and-belts-small-plan.pml")
-SEARCHES = [[DIALS], [CLERKS, "--no-deadlock"], [DIALS, "--ltl", "[]<>(dial[0] < 9)"], [DIALS, "--threads", "2"]]
+SEARCHES = [[DIALS], [CLERKS, "--no-deadlock"], [DIALS, "--ltl", "[]<>(dial[0] < 9)", "--disk", "0"],
+            [DIALS, "--threads", "2"]]
 
 # The first states share nearly all of their parts, and the others none.
 LATE = """int n; byte mark[40];
@@ -44,7 +45,7 @@ def check_the_plan_gets_as_far_as_none(t):
 
 @huge
 def check_the_plan_gets_as_far_in_every_budget(t):
-    """Only the search for cycles cannot go to the disk, so it is compared in finer steps too."""
+    """Only the search for cycles may not go to the disk, so it is compared in finer steps too."""
     exhausted = expect_as_far(t, SEARCHES, [3 + quarter / 4 for quarter in range(24)], 3)
     assert exhausted + expect_as_far(t, SEARCHES[2:3], [3.05 + tenth / 10 for tenth in range(17)], 3) > 20
 

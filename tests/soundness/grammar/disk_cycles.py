@@ -38,10 +38,10 @@ class DiskCycles(engines.Engines):
         self.plan = {}
         plain = self.plain("--fairness", fairness)
         after = r.randint(1, 1 + plain["states"]["stored"] // 3)
-        options = ["--fairness", fairness, "--memory", "512M", "--threads", "1",
-                   *r.choice([["--store", "sorted"], ["--order", "bfs", "--move-after", str(after)]]),
+        store = r.choice([["--store", "sorted"], ["--order", "bfs", "--move-after", str(after)]])
+        options = ["--fairness", fairness, "--memory", "512M", *store,
                    *r.choice([[], ["--reduce", "auto"], ["--plan", "auto", "--plan-after", "1"]])]
-        self.plan = {"CAIRN_SCALE": "100000", "CAIRN_WINNER": "main"}
+        self.plan = {"CAIRN_SCALE": "100000", "CAIRN_WINNER": "main", "CAIRN_CPUS": r.choice("1114")}
         if fairness == cycles.FAIRNESS[seed % 3]:
             options += self.interrupted(options, plain["events"] * r.uniform(1e-6, 2e-5) + 1e-4)
         answer = self.symbolic(options, False, engine=())
