@@ -241,6 +241,13 @@ def full_memory_spin(results: Results) -> str:
                   for name, ways in full_memory_ways(results, "ma").items()])
 
 
+def disk_cycles(results: Results) -> str:
+    return table(["Check", "Million states", "Memory, MiB", "Disk, MiB", "Seconds", "Seconds in 2 GiB"],
+                 [[row["check"], short(int(row["states"]) / 1e6), row["mib"], f"{int(row['disk']) / 2**20:.0f}",
+                   short(float(row["seconds"])), short(float(row["ample_seconds"]))]
+                  for row in results.rows("disk-cycles")])
+
+
 def least_memory(results: Results) -> str:
     def cell(row: Row) -> str:
         if row["end"] != "finished":
@@ -318,7 +325,7 @@ TABLES: dict[str, Callable[[Results], str]] = {
     "more-cores": more_cores, "deep-errors": deep_errors, "fences": fences, "nets": nets,
     "full-memory": full_memory, "full-memory-spin": full_memory_spin, "least-memory": least_memory,
     "least-memory-options": least_memory_options, "reductions": reductions, "pseudo-root": pseudo_root,
-    "reports": reports}
+    "reports": reports, "disk-cycles": disk_cycles}
 
 
 def with_caption(name: str, results: Results) -> str:

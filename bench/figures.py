@@ -97,6 +97,7 @@ BENCHMARKS: dict[str, Callable[[Run], None]] = {
     "scaling": lambda run: run.script("bench/scaling.py", "--seconds", "15", "--memory", "16G", "--tsv", "scaling.tsv",
                                       "--cores", "2", "--cores", "4", "--cores", "16", *SCALING_CHECKS),
     "full-memory": lambda run: run.script("bench/full_memory.py", "--tsv", "full-memory.tsv"),
+    "disk-cycles": lambda run: run.script("bench/disk_cycles.py", "--tsv", "disk-cycles.tsv"),
     "least-memory": lambda run: run.script("bench/least_memory.py", "--tsv", "least-memory.tsv", "--folder",
                                            "../../least-memory-runs"),
     "hard": lambda run: run.script("bench/hard.py", "--tsv", "hard.tsv"),

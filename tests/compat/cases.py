@@ -107,6 +107,8 @@ CHECKPOINTS["threads-owcty"] = f"counters.dve --threads 2 {HOLDS}"
 for name, words in [("arcs-logging", f"{HOLDS} --fairness weak"), ("arcs-sweeping", "--ltl '[]<>(a == 3)' --fairness weak"),
                     ("arcs-violated", f"{FAILS} --fairness strong --keep-going")]:
     CHECKPOINTS[name], VARIABLES[name] = f"counters.dve {words} --store sorted --memory 1G", {"CAIRN_SCALE": "300"}
+# Every cycle has states that were expanded before the checkpoint.
+CHECKPOINTS["owcty-violated"] = "counters.dve --ltl '<>(c > 0)' --cycles owcty --keep-going"
 CHECKPOINTS["threads-net"] = "ring.pnml --threads 2"
 CHECKPOINTS["implied-safety"] = "workers.pml --ltl '<> (a == 0)' --reduce merge"
 CHECKPOINTS["workers-auto-strong"] = f"workers.pml --reduce auto {HOLDS} --fairness strong"
@@ -239,7 +241,7 @@ SNAPSHOTS = {
 }
 
 # The last checkpoint is written before this many visits of a search; by default 150.
-VISITS = {"arcs-sweeping": 100000, "arcs-violated": 100000,
+VISITS = {"arcs-sweeping": 100000, "arcs-violated": 100000, "owcty-violated": 270,
           "encoded": 18000, "shared": 300, "shared-threads": 300, "ranks-shared": 300,
           "missed-goto-finished": 100000, "missed-channel": 100, "missed-computed": 50,
           "missed-xs": 100, "missed-xs-planned": 100, "lost-initial-finished": 1000, "lost-location": 20}

@@ -32,7 +32,7 @@
 
 enum {
   /* The expanded states at the first early check. They double up to FEW_STATES, and then
-   * quadruple, so that all early checks cost less than the last one. */
+   * quadruple, so that all early checks together cost about as much as the last one. */
   FIRST_CHECK = 4,
   FEW_STATES = 1 << 16,
   SLICE_COST = 2000000 /* of the steps between two polls */
