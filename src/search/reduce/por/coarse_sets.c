@@ -36,13 +36,27 @@ static bool test(const struct conflict *c, uint32_t set, uint32_t location) {
   return bits_test(conflict_set(c, set), location);
 }
 
-/* Computes for each location a hash of the sets that contain it. */
-static void hash_columns(const struct conflict *c, uint64_t *hash) {
+/* Neighbours mostly have the same column, which whole words show at once. Adds to `heads` the
+ * first location of each process, and those whose column differs from the one before. */
+static void find_heads(const struct conflict *c, uint64_t *heads) {
+  for (uint32_t p = 0; p < c->control->n_processes; p++)
+    bits_set(heads, c->control->process[p].first);
+  for (uint32_t i = 0; i < c->n_sets; i++) {
+    const uint64_t *set = conflict_set(c, i);
+    for (uint32_t w = 0; w < c->words; w++)
+      heads[w] |= set[w] ^ (set[w] << 1 | (w > 0 ? set[w - 1] >> 63 : 0));
+  }
+}
+
+/* Computes for each head a hash of the sets that contain it. `hash` has an element for each bit
+ * of a set. */
+static void hash_columns(const struct conflict *c, const uint64_t *heads, uint64_t *hash) {
   uint64_t random = 0;
   for (uint32_t i = 0; i < c->n_sets; i++) {
-    uint64_t number = bits_next_random(&random);
-    for (uint32_t l = 0; l < c->control->n_locations; l++)
-      hash[l] ^= test(c, i, l) ? number : 0;
+    const uint64_t number = bits_next_random(&random), *set = conflict_set(c, i);
+    for (uint32_t w = 0; w < c->words; w++)
+      for (uint64_t rest = set[w] & heads[w]; rest != 0; rest &= rest - 1)
+        hash[64 * w + (uint32_t)__builtin_ctzll(rest)] ^= number;
   }
 }
 
@@ -55,12 +69,17 @@ static bool is_same_column(const struct conflict *c, uint32_t a, uint32_t b) {
 
 /* Assigns each location its bit, the youngest process first. first[k] becomes a representative
  * location of bit k. */
-static void number_columns(struct conflict *c, const uint64_t *hash, uint32_t *first) {
+static void number_columns(struct conflict *c, const uint64_t *heads, const uint64_t *hash,
+                           uint32_t *first) {
   uint32_t n = 0;
   for (uint32_t p = c->control->n_processes; p-- > 0;) {
     const struct ts_process *it = &c->control->process[p];
     uint32_t own = n;
     for (uint32_t l = it->first; l < it->first + it->n_locations; l++) {
+      if (!bits_test(heads, l)) {
+        c->bit[l] = c->bit[l - 1];
+        continue;
+      }
       uint32_t k = own;
       while (k < n && (hash[first[k]] != hash[l] || !is_same_column(c, first[k], l)))
         k++;
@@ -97,15 +116,16 @@ static bool fold_sets(struct conflict *c, const uint32_t *first, uint64_t *row) 
 /* Takes sets with one bit per location and a final one for visibility, compresses them, and
  * fills in `bit` and `visible_bit`. False if the budget is exhausted. */
 static bool fold_locations(struct conflict *c) {
-  uint32_t n = c->control->n_locations + 1;
+  const size_t n = (size_t)64 * c->words;
   uint64_t *hash = budget_alloc(c->budget, BUDGET_OTHER, n * sizeof *hash);
   uint32_t *first = budget_alloc(c->budget, BUDGET_OTHER, n * sizeof *first);
   uint64_t *row = budget_alloc(c->budget, BUDGET_OTHER, c->words * sizeof *row);
   size_t row_bytes = c->words * sizeof *row;
   bool ok = hash != NULL && first != NULL && row != NULL;
   if (ok) {
-    hash_columns(c, hash);
-    number_columns(c, hash, first);
+    find_heads(c, row);
+    hash_columns(c, row, hash);
+    number_columns(c, row, hash, first);
     ok = fold_sets(c, first, row);
   }
   budget_free(c->budget, BUDGET_OTHER, hash, n * sizeof *hash);
