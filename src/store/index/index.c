@@ -415,7 +415,8 @@ bool index_rename(struct index *index, uint64_t hash, uint64_t id, uint64_t to) 
 bool index_each(const struct index *index, bool (*visit)(void *context, uint64_t id),
                 void *context) {
   for (uint64_t p = 0; p < index->homes + PLACE_SPARE; p++) {
-    for (uint32_t i = 0; i < place_used(index, p); i++) {
+    const uint32_t used = place_used(index, p);
+    for (uint32_t i = 0; i < used; i++) {
       if (!visit(context, place_id(index, place_get(index, (struct place){p, i}))))
         return false;
     }
