@@ -21,8 +21,8 @@ struct snapshot_head {
   uint32_t n_levels, n_labels, sifting_failures, n_reorderings, n_laps;
   uint16_t has_won, may_have_error;
   double sifted_log2, score[MAX_LAPS];
-  double
-      merged; /* 0 in the files of version 1.2.0, where it is a score that no search reaches */
+  /* 0 in the files of version 1.2.0, where it is a score that no search reaches. */
+  double merged;
   uint32_t cell[];
 };
 
