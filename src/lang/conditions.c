@@ -8,13 +8,13 @@
  */
 #include "lang/conditions.h"
 
-#include "lang/ltl/claim.h"
+#include "lang/condition_claim.h"
 #include "lang/ltl/lexer.h"
 #include "lang/ltl/parse.h"
 
 #include <string.h>
 
-enum { TEXT_WIDTH = 120, WINDOW = 256, WINDOW_LOW = -16 };
+enum { WINDOW = 256, WINDOW_LOW = -16 };
 
 /* How a subformula counts in the whole. */
 struct context {
@@ -39,11 +39,6 @@ struct walk {
   } found;
 };
 
-static bool is_temporal(const struct ltl_node *f) {
-  return f != NULL && ((f->op >= LTL_NEXT && f->op <= LTL_ALWAYS) || f->op >= LTL_UNTIL ||
-                       is_temporal(f->a) || is_temporal(f->b));
-}
-
 /* ---- formulas ---- */
 
 /* The copies of a condition count as one, which has a value if one of them has. */
@@ -67,7 +62,7 @@ static void add_condition(struct walk *w, struct condition c) {
  * as one condition with three parts. */
 static void note_condition(struct walk *w, const struct ltl_node *f, struct context c) {
   const bool is_chain = f->op == c.parent && (f->op == LTL_AND || f->op == LTL_OR);
-  if (f->op == LTL_TRUE || f->op == LTL_FALSE || is_chain || f->is_joint || is_temporal(f))
+  if (f->op == LTL_TRUE || f->op == LTL_FALSE || is_chain || f->is_joint || ltl_is_temporal(f))
     return;
   if (c.role != REQUIRED || c.in_premise || c.is_both)
     add_condition(w, (struct condition){f, true, c.is_premise && c.is_negated});
@@ -82,8 +77,8 @@ static void visit_boolean(struct walk *w, const struct ltl_node *f, struct conte
   const bool is_choice = (f->op == LTL_AND) == c.is_negated;
   struct context left = c, right = c;
   if (is_choice) {
-    left.role = is_temporal(f->b) ? DECISIVE : OPTIONAL;
-    right.role = is_temporal(f->a) ? DECISIVE : OPTIONAL;
+    left.role = ltl_is_temporal(f->b) ? DECISIVE : OPTIONAL;
+    right.role = ltl_is_temporal(f->a) ? DECISIVE : OPTIONAL;
   } else {
     left.role = REQUIRED;
     right.role = REQUIRED;
@@ -130,40 +125,14 @@ static struct walk walk_formula(struct arena *arena, const struct ltl_node *form
   return w;
 }
 
-static const char *text_of(struct arena *arena, const struct ltl_node *f) {
-  return f->text != NULL ? f->text : source_squeeze(arena, f->span, TEXT_WIDTH);
-}
-
 static const char *finding_of(struct arena *arena, const struct condition *c) {
-  const char *text = source_bare(arena, text_of(arena, c->node));
+  const char *text = source_bare(arena, condition_text(arena, c->node));
   if (c->is_premise)
     return arena_printf(arena,
                         c->value ? "the premise '%s' is never true"
                                  : "the premise '!(%s)' is never true",
                         text);
   return arena_printf(arena, "'%s' is %s true", text, c->value ? "never" : "always");
-}
-
-/* Appends the claim that is violated where the condition has its value. */
-static void add_formula(struct arena *arena, const struct condition *c, struct claim claim,
-                        struct language_claims *out) {
-  const char *why = NULL;
-  const struct ltl_node *f =
-      c->value ? ltl_node_make(arena, LTL_NOT, c->node, NULL, c->node->span) : c->node;
-  if (ltl_claim_make(arena, ltl_node_make(arena, LTL_ALWAYS, f, NULL, f->span), &claim, &why))
-    *ARENA_PUSH(arena, out) = claim;
-}
-
-static struct claim claim_for(struct arena *arena, const struct claim *of,
-                              struct claim_condition condition) {
-  struct claim_condition *own = ARENA_NEW(arena, struct claim_condition);
-  *own = condition;
-  return (struct claim){.name = own->finding,
-                        .description = own->finding,
-                        .position = of->position,
-                        .first_atom = of->first_atom,
-                        .n_atoms = of->n_atoms,
-                        .condition = own};
 }
 
 /* ---- automata ---- */
@@ -218,7 +187,7 @@ static void add_premise(struct arena *arena, const struct claim *of, uint32_t su
   edge[n] = (struct claim_edge){.from = 1, .to = 1, .marks = 1, .cube = &always, .n_cubes = 1};
   first[1] = n;
   first[2] = n + 1;
-  struct claim claim = claim_for(
+  struct claim claim = condition_claim_begin(
       arena, of,
       (struct claim_condition){
           "it never leaves its initial state, so its premise is never true", subject, 0});
@@ -246,7 +215,7 @@ static void add_fair_runs(struct arena *arena, const struct claim *of, uint32_t 
   static const struct claim_cube always = {0, 0};
   static const struct claim_edge loop = {.marks = 1, .cube = &always, .n_cubes = 1};
   static const uint32_t first[] = {0, 1};
-  struct claim claim = claim_for(
+  struct claim claim = condition_claim_begin(
       arena, of, (struct claim_condition){"no run meets its fairness premises", subject, 0});
   struct claim *assumed = ARENA_ARRAY(arena, count_assumed(of), struct claim);
   uint32_t n = 0;
@@ -264,163 +233,12 @@ static void add_fair_runs(struct arena *arena, const struct claim *of, uint32_t 
   *ARENA_PUSH(arena, out) = claim;
 }
 
-/* ---- expressions ---- */
+/* ---- values ---- */
 
 struct ir_expr *conditions_read(const struct language *language, struct ir_model *m,
                                 struct diag *diag, const struct source *text) {
   return (language->read_atom != NULL ? language->read_atom : language->read)(m, diag, text);
 }
-
-/* Appends the claim that is violated where an atom holds. */
-static void add_atom(struct ir_model *m, uint32_t atom, struct claim of,
-                     struct claim_condition own, struct language_claims *out) {
-  const struct condition at = {
-      .node = ltl_node_make(m->arena, LTL_ATOM, NULL, NULL, m->atoms.at[atom].span),
-      .value = true};
-  of.first_atom = atom;
-  of.n_atoms = 1;
-  add_formula(m->arena, &at, claim_for(m->arena, &of, own), out);
-}
-
-static struct ir_expr *constant(struct ir_model *m, int32_t value) {
-  struct ir_expr *e = ARENA_NEW(m->arena, struct ir_expr);
-  *e = (struct ir_expr){.kind = IR_CONST, .value = value};
-  return e;
-}
-
-static struct ir_expr *binary(struct ir_model *m, enum ir_expr_kind kind, struct ir_expr *a,
-                              struct ir_expr *b) {
-  struct ir_expr *e = ARENA_NEW(m->arena, struct ir_expr);
-  *e = (struct ir_expr){.kind = kind, .span = a->span, .a = a, .b = b};
-  return e;
-}
-
-/* ---- the parts of goals ---- */
-
-/* They are the conjuncts once negations are moved inwards: `!(a || b)` has `!a` and `!b`. */
-
-static const char *part_text(struct arena *arena, const char *written, bool is_negated) {
-  const char *text = source_bare(arena, written);
-  if (!is_negated)
-    return text;
-  return arena_printf(arena, strpbrk(text, " !%&*+-/<=>?^|") == NULL ? "!%s" : "!(%s)", text);
-}
-
-static bool is_conjunction(const struct ir_expr *e, bool is_negated) {
-  if (e->kind == IR_NOT)
-    return is_conjunction(e->a, !is_negated);
-  return is_negated ? e->kind == IR_OR || e->kind == IR_IMPLY : e->kind == IR_AND;
-}
-
-static void add_conjuncts(struct ir_model *m, struct ir_expr *e, bool is_negated,
-                          uint32_t subject, struct language_claims *out) {
-  if (e->kind == IR_NOT && e->term == IR_NO_TERM && (is_negated || is_conjunction(e, false))) {
-    add_conjuncts(m, e->a, !is_negated, subject, out);
-  } else if (e->kind != IR_NOT && is_conjunction(e, is_negated)) {
-    add_conjuncts(m, e->a, is_negated && e->kind != IR_IMPLY, subject, out);
-    add_conjuncts(m, e->b, is_negated, subject, out);
-  } else {
-    const char *text =
-        part_text(m->arena, ir_expr_shown(m->arena, m, e, TEXT_WIDTH), is_negated);
-    add_atom(m, ir_add_atom(m, text, e->span, is_negated ? binary(m, IR_NOT, e, NULL) : e),
-             (struct claim){0}, (struct claim_condition){.finding = text, .subject = subject},
-             out);
-  }
-}
-
-static bool is_formula_conjunction(const struct ltl_node *f, bool is_negated) {
-  if (f->op == LTL_NOT)
-    return is_formula_conjunction(f->a, !is_negated);
-  return !f->is_joint &&
-         (is_negated ? f->op == LTL_OR || f->op == LTL_IMPLIES : f->op == LTL_AND);
-}
-
-static void add_formula_conjuncts(struct arena *arena, const struct claim *goal,
-                                  const struct ltl_node *f, bool is_negated, uint32_t subject,
-                                  struct language_claims *out) {
-  if (f->op == LTL_NOT) {
-    add_formula_conjuncts(arena, goal, f->a, !is_negated, subject, out);
-  } else if (is_formula_conjunction(f, is_negated)) {
-    add_formula_conjuncts(arena, goal, f->a, is_negated && f->op != LTL_IMPLIES, subject, out);
-    add_formula_conjuncts(arena, goal, f->b, is_negated, subject, out);
-  } else {
-    const struct claim_condition own = {
-        .finding = part_text(arena, text_of(arena, f), is_negated), .subject = subject};
-    add_formula(arena, &(struct condition){.node = f, .value = !is_negated},
-                claim_for(arena, goal, own), out);
-  }
-}
-
-/* The c of a goal `<> c`, if that is a conjunction about one state; or NULL. The claim has the
- * negation of the goal. */
-static const struct ltl_node *awaited_conjunction(const struct claim *claim) {
-  const struct ltl_node *f = claim->formula;
-  if (claim->question == NULL || claim->is_of_steps || f == NULL || f->op != LTL_NOT ||
-      f->a->op != LTL_EVENTUALLY)
-    return NULL;
-  const struct ltl_node *c = f->a->a;
-  return !is_temporal(c) && is_formula_conjunction(c, false) ? c : NULL;
-}
-
-/* Reads each conjunct by itself, so that a constant one does not absorb the others. NULL if one
- * is no expression. */
-static struct ir_expr *read_unfolded(const struct language *language, struct ir_model *m,
-                                     const struct ltl_node *f, bool is_negated) {
-  if (!is_formula_conjunction(f, is_negated)) {
-    const char *text = source_squeeze(m->arena, f->span, UINT32_MAX);
-    return conditions_read(language, m, diag_open(m->arena),
-                           source_make(m->arena, "--reachable", text, (uint32_t)strlen(text)));
-  }
-  const bool negates_a = f->op == LTL_NOT || f->op == LTL_IMPLIES;
-  struct ir_expr *a = read_unfolded(language, m, f->a, is_negated != negates_a);
-  if (f->op == LTL_NOT)
-    return a == NULL ? NULL : binary(m, IR_NOT, a, NULL);
-  struct ir_expr *b = read_unfolded(language, m, f->b, is_negated);
-  const enum ir_expr_kind kind = f->op == LTL_AND ? IR_AND : f->op == LTL_OR ? IR_OR : IR_IMPLY;
-  return a == NULL || b == NULL ? NULL : binary(m, kind, a, b);
-}
-
-/* The text of an atom that has become constant, if it is a conjunction; or NULL. */
-static const struct ltl_node *folded_conjunction(struct arena *arena,
-                                                 const struct ir_property *atom) {
-  if (atom->condition->kind != IR_CONST)
-    return NULL;
-  const struct ltl_formula *f = ltl_parse(arena, diag_open(arena), atom->span.source, NULL);
-  return f != NULL && is_formula_conjunction(f->root, false) ? f->root : NULL;
-}
-
-bool conditions_has_parts(struct arena *arena, const struct ir_model *m,
-                          const struct claim *claim) {
-  if (claim->goal == NULL)
-    return awaited_conjunction(claim) != NULL;
-  const struct ir_property *atom = &m->atoms.at[claim->first_atom];
-  return is_conjunction(atom->condition, false) || folded_conjunction(arena, atom) != NULL;
-}
-
-/* The goal's own atom is emptied, since passes change expressions in place. */
-static void add_expression_parts(const struct language *language, struct ir_model *m,
-                                 uint32_t subject, struct language_claims *out) {
-  struct ir_property *atom = &m->atoms.at[m->claims.at[subject].first_atom];
-  const struct ltl_node *folded = folded_conjunction(m->arena, atom);
-  struct ir_expr *whole = folded == NULL ? NULL : read_unfolded(language, m, folded, false);
-  whole = whole != NULL ? whole : atom->condition;
-  atom->condition = constant(m, 0);
-  add_conjuncts(m, whole, false, subject, out);
-}
-
-void conditions_add_parts(const struct language *language, struct ir_model *m,
-                          struct language_claims *out) {
-  for (uint32_t i = 0; i < m->claims.n; i++) {
-    const struct claim *claim = &m->claims.at[i];
-    const struct ltl_node *awaited = awaited_conjunction(claim);
-    if (claim->goal != NULL)
-      add_expression_parts(language, m, i, out);
-    else if (awaited != NULL)
-      add_formula_conjuncts(m->arena, claim, awaited, false, i, out);
-  }
-}
-
-/* ---- values ---- */
 
 struct conditions_window conditions_window(const struct ir_expr *e) {
   const struct ir_range r = ir_range(e);
@@ -454,16 +272,18 @@ bool conditions_add_values(const struct language *language, struct ir_model *m,
   for (uint32_t k = 0; k < w.n + (w.has_outside ? 2 : 0); k++) {
     struct ir_expr *e = conditions_read(language, m, diag, source);
     if (k < w.n)
-      e = binary(m, IR_EQ, e, constant(m, w.low + (int32_t)k));
+      e = condition_operation(m, IR_EQ, e, condition_constant(m, w.low + (int32_t)k));
     else if (k == w.n)
-      e = binary(m, IR_OR, binary(m, IR_LT, e, constant(m, w.low)),
-                 binary(m, IR_GT, conditions_read(language, m, diag, source),
-                        constant(m, w.low + (WINDOW - 1))));
+      e = condition_operation(
+          m, IR_OR, condition_operation(m, IR_LT, e, condition_constant(m, w.low)),
+          condition_operation(m, IR_GT, conditions_read(language, m, diag, source),
+                              condition_constant(m, w.low + (WINDOW - 1))));
     else
-      e = binary(m, IR_NE, e, conditions_read(language, m, diag, source));
+      e = condition_operation(m, IR_NE, e, conditions_read(language, m, diag, source));
     const uint32_t atom = ir_add_atom(m, text, (struct span){source, 0, source->length}, e);
     if (k == 0)
-      add_atom(m, atom, (struct claim){0}, (struct claim_condition){text, subject, 0}, out);
+      condition_claim_add_atom(m, atom, (struct claim){0},
+                               (struct claim_condition){text, subject, 0}, out);
     else
       add_next_value(m->arena, atom, out);
   }
@@ -483,7 +303,8 @@ void conditions_add(struct arena *arena, const struct claim *claim, uint32_t sub
   for (uint32_t i = 0; i < w.found.n; i++) {
     const struct condition *c = &w.found.at[i];
     const struct claim_condition own = {finding_of(arena, c), subject, 0};
-    add_formula(arena, c, claim_for(arena, claim, own), out);
+    condition_claim_add(arena, c->node, c->value, condition_claim_begin(arena, claim, own),
+                        out);
   }
   if (count_assumed(claim) > 0)
     add_fair_runs(arena, claim, subject, out);
@@ -498,8 +319,8 @@ void conditions_add_assertions(struct ir_model *m, struct language_claims *out) 
       continue;
     const struct claim_condition own = {
         arena_printf(m->arena, "the assertion '%s' is never evaluated", p->text), TS_NONE, 0};
-    add_atom(m, ir_add_atom(m, p->text, p->span, p->condition->a),
-             (struct claim){.position = ir_position(p->span)}, own, out);
+    condition_claim_add_atom(m, ir_add_atom(m, p->text, p->span, p->condition->a),
+                             (struct claim){.position = ir_position(p->span)}, own, out);
   }
 }
 
@@ -517,13 +338,12 @@ bool conditions_exist(struct arena *arena, const struct claim *claim) {
 }
 
 void conditions_add_unknown(struct arena *arena, struct language_claims *out) {
-  const struct condition never = {
-      .node = ltl_node_make(arena, LTL_FALSE, NULL, NULL, (struct span){0}), .value = true};
-  struct claim claim =
-      claim_for(arena, &(struct claim){0}, (struct claim_condition){NULL, TS_NONE, 0});
+  const struct ltl_node *never = ltl_node_make(arena, LTL_FALSE, NULL, NULL, (struct span){0});
+  struct claim claim = condition_claim_begin(arena, &(struct claim){0},
+                                             (struct claim_condition){NULL, TS_NONE, 0});
   claim.name = "unknown";
   claim.description = "unknown";
-  add_formula(arena, &never, claim, out);
+  condition_claim_add(arena, never, true, claim, out);
 }
 
 const struct source *conditions_source(struct arena *arena, const char *invariant) {

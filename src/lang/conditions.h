@@ -5,7 +5,8 @@
  * a formula become one claim with pairs, which some run should meet. The rules are in
  * docs/tasks/liveness.md.
  *
- * The same searches explain --reachable and answer --values, with conditions of their own.
+ * The same searches explain --reachable (goal_parts.h) and answer --values, with conditions of
+ * their own.
  */
 #ifndef CAIRN_LANG_CONDITIONS_H
 #define CAIRN_LANG_CONDITIONS_H
@@ -19,12 +20,6 @@ void conditions_add(struct arena *, const struct claim *claim, uint32_t subject,
 /* Likewise for the assertions of a DVE model, whose condition is that the process is in the
  * assertion's state. Adds the atoms to the model. */
 void conditions_add_assertions(struct ir_model *, struct language_claims *out);
-
-/* Likewise for each conjunct of each goal `c` or `<> c`. The finding is its text. */
-void conditions_add_parts(const struct language *, struct ir_model *,
-                          struct language_claims *out);
-/* True if the claim is that of a goal with several conjuncts. */
-bool conditions_has_parts(struct arena *, const struct ir_model *, const struct claim *);
 
 /* Reads an expression by the rules for claims, which may differ from those for invariants. NULL
  * after errors. */

@@ -5,6 +5,7 @@
  * language_atoms). All IR languages share one.
  */
 #include "lang/conditions.h"
+#include "lang/goal_parts.h"
 #include "lang/lang.h"
 #include "lang/ltl/claim.h"
 #include "lang/ltl/hoa.h"
@@ -525,7 +526,7 @@ bool language_add_goals(const struct language *language, struct ir_model *model,
     model->n_properties = model->claim_start = 0; /* they must not end these searches */
   }
   if (options->listing == LANGUAGE_PARTS)
-    conditions_add_parts(language, model, &claims);
+    goal_parts_add(language, model, &claims);
   for (uint32_t i = 0; i < options->n_values && options->listing == LANGUAGE_VALUES; i++)
     if (!conditions_add_values(language, model, diag, options->value[i], i, &claims))
       return false;

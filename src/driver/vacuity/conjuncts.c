@@ -1,7 +1,7 @@
 /* conjuncts.c - says why a conjunction is not reachable. See vacuity.h. */
 #include "driver/vacuity/vacuity.h"
 
-#include "lang/conditions.h"
+#include "lang/goal_parts.h"
 #include "ts/weak.h"
 
 struct finder {
@@ -31,7 +31,7 @@ static void report(void *finder, const struct claim *claim) {
 static bool is_unreachable_conjunction(struct arena *arena, const struct job_task *task,
                                        const struct ir_model *m) {
   return task->is_done && outcome_is_unreachable(&task->attempt->outcome) &&
-         conditions_has_parts(arena, m, &m->claims.at[task->attempt->task->claim]);
+         goal_parts_exist(arena, m, &m->claims.at[task->attempt->task->claim]);
 }
 
 /* Under fairness, a formula may also fail because no fair run passes through such a state. */

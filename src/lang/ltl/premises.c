@@ -220,11 +220,6 @@ static bool take_premises(struct finder *d, const struct ltl_node *f, bool is_ne
 
 /* ---- taking a formula apart ---- */
 
-static bool is_temporal(const struct ltl_node *f) {
-  return f != NULL && ((f->op >= LTL_NEXT && f->op <= LTL_ALWAYS) || f->op >= LTL_UNTIL ||
-                       is_temporal(f->a) || is_temporal(f->b));
-}
-
 static bool is_conjunction(const struct ltl_node *f, bool is_negated) {
   return is_negated ? f->op == LTL_OR || f->op == LTL_IMPLIES : f->op == LTL_AND;
 }
@@ -243,7 +238,7 @@ static const struct ltl_node *strip(struct finder *d, const struct ltl_node *f, 
     const struct ltl_node *a = strip(d, f->a, !is_negated, role);
     return a == NULL ? NULL : with_operands(d->arena, f, a, NULL);
   }
-  if (!is_temporal(f))
+  if (!ltl_is_temporal(f))
     return f;
   if (is_conjunction(f, is_negated)) {
     const bool is_reversed = f->op == LTL_OR && f->b->op == LTL_NOT && f->a->op != LTL_NOT;

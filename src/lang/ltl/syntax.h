@@ -79,4 +79,10 @@ struct ltl_formula {
 struct ltl_node *ltl_node_make(struct arena *, enum ltl_op, const struct ltl_node *a,
                                const struct ltl_node *b, struct span);
 
+/* True if the formula has a temporal operator. Accepts NULL. */
+static inline bool ltl_is_temporal(const struct ltl_node *f) {
+  return f != NULL && ((f->op >= LTL_NEXT && f->op <= LTL_ALWAYS) || f->op >= LTL_UNTIL ||
+                       ltl_is_temporal(f->a) || ltl_is_temporal(f->b));
+}
+
 #endif
