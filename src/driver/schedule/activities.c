@@ -61,7 +61,7 @@ const struct activity_row activities[] = {
      .argument = SEARCH_AS_FIRED,
      .phases = ACTIVITY_ROUND,
      .weight = 1.0 / 2,
-     .head = {.pace = 64, .cost = 1.5e9, .work = 48}},
+     .head = {.pace = 64, .cost = 1.65e9, .work = 56}},
 
     /* Together, probes add an eighth to a search that finds no error. Spin takes the first
      * order, and what it finds in a moment must not take twenty times as long here. Random
@@ -71,7 +71,7 @@ const struct activity_row activities[] = {
      .argument = SEARCH_AS_FIRED,
      .phases = FROM_START,
      .weight = 1.0 / 20,
-     .head = {.pace = 32, .cost = 2.5e8, .work = 8}},
+     .head = {.pace = 32, .cost = 1e8, .work = 8}},
     {.account = JOB_REVERSED_PROBE,
      .activity = &activity_probe,
      .argument = SEARCH_REVERSED,

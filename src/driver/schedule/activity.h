@@ -65,9 +65,10 @@ struct activity {
   void (*finish)(struct scheduler *); /* after the last leader */
 };
 
-/* A head start lets a row spend `pace` times what it has earned from leaders, in addition. It
- * is at most `cost`, and at most the cost of `work` units of the leader's work for each state
- * of a first search. That keeps it short for expensive and for cheap events. */
+/* A head start is an advance: a row may spend `pace` times what it has earned from leaders, and
+ * then waits until its weight allows more. It is at most `cost`, and at most the cost of `work`
+ * units of the leader's work for each state of a first search. That keeps it short for
+ * expensive and for cheap events. */
 struct activity_head {
   double pace, cost, work;
 };

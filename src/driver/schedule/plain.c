@@ -14,10 +14,10 @@
 #include <assert.h>
 
 enum {
-  FIRST_COST = 11000,  /* of a first search, per state of its limit: about a second in all */
+  FIRST_COST = 2500,   /* of a first search, per state of its limit: a quarter second in all */
   FEW_STATES = 100000, /* the default limit; a smaller one lowers only the number of states */
   /* In a large model the remaining tasks share this part of a first search, so that many
-   * properties do not take a second each, */
+   * properties do not take that long each, */
   LARGE_PART = 8,
   LARGE_STATES = 1000, /* and each gets this many states more, for its trivial errors */
   /* It ends sooner if it takes more steps within atomic sequences than this, and this many for

@@ -92,9 +92,9 @@ static uint64_t credit(const struct activity_row *row, const struct activity_sli
   assert(effort->spent[row->account] != ACTIVITY_ENDED);
   tasks_book(s->tasks, s->task, row->account, earned, 0);
   const double all = (double)effort->earned[row->account];
-  const double left = row->weight * ((double)effort->first_cost + all) +
-                      head_start(s->sched->plan, &row->head, all, r) -
-                      (double)effort->spent[row->account];
+  const double head = head_start(s->sched->plan, &row->head, all, r);
+  const double left = row->weight * (double)effort->first_cost +
+                      MAX_OF(row->weight * all, head) - (double)effort->spent[row->account];
   return left > 0 ? (uint64_t)MIN_OF(left, 0x1p62) : 0;
 }
 

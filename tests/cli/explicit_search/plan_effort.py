@@ -93,7 +93,7 @@ def check_long_sequences_end_the_first_stage(t):
     t.file("m.pml", COSTLY)
     t.environment["CAIRN_CPUS"] = "2"
     assert is_cut_short(t, *costly("atomic", 600, 200, 660))
-    assert is_cut_short(t, *costly("d_step", 1, 1000, 2200))
+    assert is_cut_short(t, *costly("d_step", 1, 1000, 700))
 
 
 def check_steps_without_a_choice_copy_no_state(t):
@@ -162,6 +162,14 @@ def check_the_usual_order_has_a_head_start(t):
     answer = t.check("m.pml", status=1)
     assert answer["plan"]["stage"] == "probe" and answer["states"]["stored"] > 120000
     assert answer["totals"]["states"] < 2 * answer["states"]["stored"]
+
+
+def check_head_starts_are_paid_back(t):
+    """Added to the shares, they would make the other searches fire 0.6 as many events as the main one."""
+    scale(t)
+    t.file("m.pml", GRID + "active [12] proctype Q() { byte l; l = 1; end: l == 2 }")
+    answer = t.check("m.pml", "-DN=399", *EXPLICIT)
+    assert answer["plan"]["stage"] == "reduced" and answer["totals"]["events"] < 1.4 * answer["events"]
 
 
 @large
