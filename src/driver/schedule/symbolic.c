@@ -39,7 +39,7 @@ enum {
   FAR_BITS = 8,
   LENT_WORK = 1 << 19,
   EARLY_FACTOR = 3,
-  EARLY_LENT = 6 << 20,
+  EARLY_LENT = 12 << 20,
   LATE_PART = 8,
   /* On two cores, the system's compiler would compete with the engine. It waits for the first
    * amount of work, and for the second if the sets have that lead. */
