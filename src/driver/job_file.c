@@ -78,6 +78,7 @@ static const struct record_field job_fields[] = {
     FIELD("distrusted", settings.distrusted),
     FIELD("needs_full_store", settings.needs_full_store),
     FIELD("skips_tree", settings.skips_tree),
+    FIELD("ignores_growth", settings.ignores_growth),
     FIELD("audits", audit.audits),
     FIELD("partial", audit.partial),
     FIELD("sampled", audit.sampled),

@@ -39,13 +39,14 @@ struct search_store_options {
   uint32_t parameter; /* as in struct store_config; 0: the store chooses */
   uint64_t size;
   struct store_rebuild rebuild;
-  uint32_t hash_bits; /* for tests; as in struct store_config */
-  bool encodes;       /* wide states, as a store that migrates always does (ts/codec.h) */
-  bool migrates;      /* it moves to a more compact exact store when memory is short */
-  bool allow_lossy;   /* it may migrate to stores that can miss states */
-  bool may_sort;      /* it may migrate to `sorted`, if rules_may_sort() holds */
-  uint32_t scale;     /* for tests; as in struct store_config */
-  bool skips_tree;    /* it goes straight on to `sorted` or to a lossy store, where it may */
+  uint32_t hash_bits;  /* for tests; as in struct store_config */
+  bool encodes;        /* wide states, as a store that migrates always does (ts/codec.h) */
+  bool migrates;       /* it moves to a more compact exact store when memory is short */
+  bool allow_lossy;    /* it may migrate to stores that can miss states */
+  bool may_sort;       /* it may migrate to `sorted`, if rules_may_sort() holds */
+  uint32_t scale;      /* for tests; as in struct store_config */
+  bool ignores_growth; /* it migrates to `sorted` even if a variable seems to keep growing */
+  bool skips_tree;     /* it goes straight on to `sorted` or to a lossy store, where it may */
   bool has_disk_fallback; /* if memory runs out, a search on disk follows this one */
   /* for tests: migrate, or build the tree of open states, after this many states; 0: when
    * memory is short */

@@ -226,6 +226,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
   if (job->settings.needs_full_store)
     search->store.kind = store_by_name("full");
   search->store.skips_tree = job->settings.skips_tree;
+  search->store.ignores_growth = job->settings.ignores_growth;
   search->store.migrate_after = plan->config->methods.move_after;
   search->seed = plan->config->methods.seed;
   search->store.scale = switches()->scale;

@@ -8,6 +8,7 @@
 #include "report/format/number.h"
 #include "search/parallel/pace.h"
 #include "search/rules_traits.h"
+#include "ts/describe/profile.h"
 
 #include <assert.h>
 #include <string.h>
@@ -82,6 +83,14 @@ static bool may_fit_exactly(const struct plan *plan, const struct attempt *a) {
          a->result.next_kind != NULL && a->stage == PLAN_MAIN && rules_may_sort(&exact) &&
          exact.disk.folder != NULL && !plan->o->is_for_spin && plan->ranks == NULL &&
          ts_external(plan->loaded->ts) == NULL;
+}
+
+/* A search goes on for a while after it has declined the disk, so its profile knows more now.
+ */
+static bool has_stopped_growing(const struct plan *plan, const struct attempt *a) {
+  return a->result.seems_unbounded && a->result.ended_by == SEARCH_MEMORY &&
+         plan->ranks == NULL && plan_allows_restart(plan) &&
+         !profile_is_growing(a->search.profile, a->search.profiled);
 }
 
 /* True if more memory would have let it go on. */
@@ -178,6 +187,8 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
   if (a->result.ended_by == SEARCH_MEMORY && a->search.store.has_disk_fallback &&
       !request->is_tentative)
     return RESTART_ON_DISK;
+  if (has_stopped_growing(job->plan, a))
+    return RESTART_BOUNDED;
   if (lacks_memory && may_fit_alone(job, a))
     return RESTART_MORE_MEMORY;
   if (!request->is_tentative && may_fit_without_tree(job->plan, a))
@@ -316,6 +327,13 @@ static void go_to_disk(struct job *job, struct attempt *a) {
   keep_exhausted(job, a);
 }
 
+static void ignore_growth(struct job *job, struct attempt *a) {
+  assert(!job->settings.ignores_growth);
+  job->settings.ignores_growth = true;
+  note_restart(job, "with the disk: the variable that seemed unbounded has stopped growing");
+  keep_exhausted(job, a);
+}
+
 /* The attempt of an open task only shows how far that has come. */
 void restart_clear_memory(struct job *job) {
   job->settings.suspends_none = true;
@@ -399,6 +417,9 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     return;
   case RESTART_ON_DISK:
     go_to_disk(job, a);
+    return;
+  case RESTART_BOUNDED:
+    ignore_growth(job, a);
     return;
   case RESTART_FULL_STORE:
     use_full_store(job, a);

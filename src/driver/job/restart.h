@@ -17,9 +17,10 @@ enum restart {
   RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */
   RESTART_UNMERGED,       /* statement merging may have hidden a state or a cycle */
   RESTART_WIDER_COUNTERS, /* a place of a net overflowed its counter (widen.h) */
-  RESTART_ON_DISK,     /* a search for cycles ran out of memory, and another can use the disk */
-  RESTART_MORE_MEMORY, /* memory ran out while the rest of the job held some */
-  RESTART_FULL_STORE,  /* the shared parts of deleted states filled the store `auto` */
+  RESTART_ON_DISK, /* a search for cycles ran out of memory, and another can use the disk */
+  RESTART_BOUNDED, /* a variable has kept the states off the disk, and then stopped growing */
+  RESTART_MORE_MEMORY,   /* memory ran out while the rest of the job held some */
+  RESTART_FULL_STORE,    /* the shared parts of deleted states filled the store `auto` */
   RESTART_WITHOUT_TREE,  /* the store `auto` may get further if it does not go through `tree` */
   RESTART_LOSSLESS,      /* it may get further on the disk than in a lossy store */
   RESTART_ONE_THREAD,    /* automatic threads ran out of memory */

@@ -11,6 +11,7 @@ struct job_settings {
   bool is_tied;          /* as in struct search_result */
   bool needs_full_store; /* see search_needs_full_store() */
   bool skips_tree;       /* as in struct search_store_options */
+  bool ignores_growth;   /* likewise */
   bool suspends_none;    /* no search is suspended, since one has run out of memory */
   bool leads_alone;      /* until the leader's task ends, nothing else may hold memory */
   uint32_t distrusted;   /* enum ts_reduction: the reductions that have failed an audit */

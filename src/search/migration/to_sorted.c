@@ -93,7 +93,7 @@ void search_hold_reserve(struct search *s) {
 static bool seems_unbounded(const struct search *s) {
   const struct search_options *o = s->options;
   return disk_holds(s, 1) && o->disk.limit == 0 && o->store.migrate_after == 0 &&
-         !s->migration.follows_others && o->profile != NULL &&
+         !o->store.ignores_growth && !s->migration.follows_others && o->profile != NULL &&
          profile_is_growing(o->profile, o->profiled);
 }
 

@@ -360,13 +360,12 @@ active [3] proctype P() { int own;
 
 @huge
 def check_a_lack_of_memory_is_an_obstacle(t):
-    model = t.file("m.pml", """typedef Row { byte c[30] }; Row seen[30]; byte o = 255;
-active [30] proctype P() { byte j; end: do :: atomic { o == 255 -> o = _pid };
-  d_step { for (j : 0 .. 29) { seen[o].c[j] = 0; seen[j].c[o] = 0 }; j = 0 }; o = 255 od }""")
+    model = t.file("m.pml", """byte o = 255, a[200];
+active [200] proctype P() { end: do :: atomic { o == 255 -> o = _pid }; a[_pid] = 1; a[_pid] = 0; o = 255 od }""")
     causes = set()
-    for mib in range(6, 20):
+    for mib in range(2, 10):
         answer = t.check(model, "--reduce", "auto", "--memory", t.room(mib), status=None)
-        if answer["verdict"] == "verified":
+        if answer["verdict"] == "verified" and not answer["symmetry"]["applied"]:
             causes.add(answer["symmetry"]["obstacle"]["cause"])
     assert "the analysis needs more memory" in causes, causes
 
