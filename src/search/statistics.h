@@ -119,7 +119,7 @@ struct search_stats {
   uint64_t counted_faults[SEARCH_COUNTED_FAULTS / 64];
   uint64_t depth;    /* longest path from an initial state that was followed, in events */
   uint64_t nested;   /* expansions by the nested search for cycles */
-  uint64_t in_doubt; /* while `owcty` sweeps its arcs: the states that may be on a cycle */
+  uint64_t in_doubt; /* the states that `owcty` is sweeping, or lacked the memory to */
   double seconds;
   double expected_omissions;
   struct ts_effort inner; /* not summed over partitions */

@@ -104,7 +104,8 @@ CHECKPOINTS["threads"] = "counters.dve --threads 3"
 CHECKPOINTS["threads-tree-por"] = "counters.dve --threads 2 --store tree --reduce auto --invariant 'c < 8'"
 CHECKPOINTS["threads-owcty"] = f"counters.dve --threads 2 {HOLDS}"
 # The last two end before their limit, so their checkpoints are from the last sweeps over the arcs.
-for name, words in [("arcs-logging", f"{HOLDS} --fairness weak"), ("arcs-sweeping", "--ltl '[]<>(a == 3)' --fairness weak"),
+for name, words in [("arcs-logging", f"{HOLDS} --fairness weak"),
+                    ("arcs-sweeping", "--ltl '[]<>(a == 3)' --fairness weak"),
                     ("arcs-violated", f"{FAILS} --fairness strong --keep-going")]:
     CHECKPOINTS[name], VARIABLES[name] = f"counters.dve {words} --store sorted --memory 1G", {"CAIRN_SCALE": "300"}
 # Every cycle has states that were expanded before the checkpoint.

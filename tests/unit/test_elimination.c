@@ -180,7 +180,7 @@ static void expect_fair_cycle(struct world *w, const struct small_graph *g) {
   uint32_t at = (uint32_t)w->check->start, due = 0, met = 0;
   assert_int_equal(arc_log_state(w->log, at), 3 * at);
   for (tape_rewind(r, &w->check->tour); tape_has_more(r);) {
-    struct logged_arc arc;
+    struct logged_arc arc = {0};
     uint64_t goals[WORDS];
     uint32_t a = 0;
     tape_take(r, &arc, arc_bytes(&w->check->graph));

@@ -71,6 +71,7 @@ bool job_has_more_ranks(const struct job *job, const struct job_request *request
   const struct division division = {request->partitions, request->lenders};
   return !threads_have_all_memory(plan) && request->role == ATTEMPT_LEADING &&
          request->stage == PLAN_MAIN && !job->settings.is_tied &&
+         !job->tasks.at[request->task].effort.is_on_disk &&
          plan_required_partitions(plan, &plan->task[request->task]) > 0 &&
          division_members(plan->ranks, division) < plan->ranks->n;
 }

@@ -5,7 +5,6 @@
 #include "driver/attempt/widen.h"
 #include "driver/job/state.h"
 
-#include "report/format/number.h"
 #include "search/parallel/pace.h"
 #include "search/rules_traits.h"
 #include "ts/describe/profile.h"
@@ -87,9 +86,11 @@ static bool may_fit_exactly(const struct plan *plan, const struct attempt *a) {
 
 /* A search goes on for a while after it has declined the disk, so its profile knows more now.
  */
-static bool has_stopped_growing(const struct plan *plan, const struct attempt *a) {
-  return a->result.seems_unbounded && a->result.ended_by == SEARCH_MEMORY &&
-         plan->ranks == NULL && plan_allows_restart(plan) &&
+static bool has_stopped_growing(const struct job *job, const struct attempt *a) {
+  const struct plan *plan = job->plan;
+  return a->result.seems_unbounded && !job->settings.ignores_growth &&
+         a->result.ended_by == SEARCH_MEMORY && plan->ranks == NULL &&
+         plan_allows_restart(plan) &&
          !profile_is_growing(a->search.profile, a->search.profiled);
 }
 
@@ -187,7 +188,7 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
   if (a->result.ended_by == SEARCH_MEMORY && a->search.store.has_disk_fallback &&
       !request->is_tentative)
     return RESTART_ON_DISK;
-  if (has_stopped_growing(job->plan, a))
+  if (has_stopped_growing(job, a))
     return RESTART_BOUNDED;
   if (lacks_memory && may_fit_alone(job, a))
     return RESTART_MORE_MEMORY;
@@ -315,11 +316,9 @@ static void use_one_thread(struct job *job, struct attempt *a) {
 }
 
 static void go_to_disk(struct job *job, struct attempt *a) {
-  char how[200];
-  snprintf(how, sizeof how,
-           "with --cycles owcty%s, which can use the disk: memory is full after %s states",
-           a->search.parallel.partitions > 0 ? " on one thread" : "",
-           number_grouped(a->result.stats.stored).at);
+  char how[80];
+  snprintf(how, sizeof how, "with --cycles owcty%s, which can use the disk: memory is full",
+           a->search.parallel.partitions > 0 ? " on one thread" : "");
   TASKS_SET(&job->tasks, attempt_task(a), is_on_disk, true);
   tasks_set_partitions(&job->tasks, attempt_task(a), 0);
   job->costs.has_freed_memory = true;

@@ -360,6 +360,8 @@ static void print_failed_migration(const struct search_result *r, FILE *out) {
   else if (r->disk.error != 0)
     fprintf(out, "; the files in %s have failed: %s (--disk-folder)", r->disk.folder,
             disk_error_text(&r->disk));
+  else if (r->stats.in_doubt > 0)
+    fputs("; these are all, but the passes that look for cycles among them do not fit", out);
   else if (r->stats.memory.is_sorted && 2 * level_bytes > r->stats.memory.store.reserved)
     fprintf(out, "; the list of its %s levels stays in memory",
             number_grouped(r->stats.level.n).at);

@@ -165,7 +165,7 @@ static inline bool apply(struct arc_graph *g, uint64_t i) {
 /* Copies the nodes [first, end) of the block that was read, without what is cut or removed. */
 static void cut(struct arc_graph *g, struct arc_graph_block *block, uint64_t first,
                 uint64_t end) {
-  struct node node;
+  struct node node = {0};
   memset(block->regions, 0, sizeof block->regions);
   for (g->writing = first; g->writing < end; arc_graph_add_node(g, node.due, node.met))
     if (bits_test(g->set, g->writing) && open_node(g, g->writing, &node))

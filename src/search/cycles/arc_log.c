@@ -118,6 +118,7 @@ static void join_bucket(struct arc_join *j, uint64_t b) {
     blocks_fail(blocks);
     return;
   }
+  j->answer[b].at = tape_size(&j->answers);
   memset(table, 0xFF, size * sizeof entry);
   for (tape_rewind(r, &j->log->nodes[b]); tape_has_more(r); blocks->cost += ITEM_COST) {
     tape_take(r, &entry, sizeof entry);
@@ -129,7 +130,7 @@ static void join_bucket(struct arc_join *j, uint64_t b) {
     uint64_t hash;
     tape_take(r, &hash, sizeof hash);
     const uint32_t node = find(table, size, hash)->node;
-    tape_put(&j->answers[b], &node, sizeof node);
+    tape_put(&j->answers, &node, sizeof node);
   }
   array_free(blocks->pages.budget, BUDGET_OTHER, table, size * sizeof entry);
 }
@@ -157,8 +158,7 @@ static void write_node(struct arc_join *j) {
 }
 
 void arc_join_close(struct arc_join *j) {
-  for (uint32_t b = 0; b < ARC_BUCKETS; b++)
-    tape_free(&j->answers[b]);
+  tape_free(&j->answers);
 }
 
 bool arc_join_step(struct arc_join *j) {
@@ -180,21 +180,17 @@ void arc_join_init(struct arc_join *j, struct arc_log *log, struct arc_graph *gr
   j->log = log;
   j->graph = graph;
   tape_rewind(&j->main, &log->main);
-  for (uint32_t b = 0; b < ARC_BUCKETS; b++) {
-    j->answers[b].blocks = graph->blocks;
-    tape_rewind(&j->answer[b], &j->answers[b]);
-  }
+  j->answers.blocks = graph->blocks;
+  for (uint32_t b = 0; b < ARC_BUCKETS; b++)
+    tape_rewind(&j->answer[b], &j->answers);
 }
 
 bool arc_join_serialize(struct arc_join *j, struct sink *sink) {
-  bool fine = true;
   sink_pass_count(sink, &j->bucket, ARC_BUCKETS);
   sink_pass_number(sink, &j->n_missing);
   sink_pass_number(sink, &j->n_twins);
   sink_pass_number(sink, &j->main.at);
-  for (uint32_t b = 0; b < ARC_BUCKETS && fine; b++) {
+  for (uint32_t b = 0; b < ARC_BUCKETS; b++)
     sink_pass_number(sink, &j->answer[b].at);
-    fine = tape_serialize(&j->answers[b], sink);
-  }
-  return fine;
+  return tape_serialize(&j->answers, sink);
 }

@@ -61,10 +61,10 @@ size_t arc_log_entries(struct arc_log *, const uint64_t *nodes, struct arc_entry
 struct arc_join {
   struct arc_log *log;
   struct arc_graph *graph;
-  uint64_t bucket;    /* the next one */
-  uint64_t n_missing; /* arcs that are left out, because their targets are no nodes */
-  uint64_t n_twins;   /* nodes that have the name of an earlier one */
-  struct tape answers[ARC_BUCKETS]; /* for each target: its node, or ARC_NONE */
+  uint64_t bucket;     /* the next one */
+  uint64_t n_missing;  /* arcs that are left out, because their targets are no nodes */
+  uint64_t n_twins;    /* nodes that have the name of an earlier one */
+  struct tape answers; /* for each target, bucket after bucket: its node, or ARC_NONE */
   struct tape_reader answer[ARC_BUCKETS], main;
 };
 

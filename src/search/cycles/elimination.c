@@ -47,6 +47,7 @@ static void keep_marked(struct elimination *e) {
  * Returns the last of them. */
 static uint64_t mark_some(struct elimination *e, uint64_t gap, bool is_random) {
   uint64_t rank = 0, chosen = 0, last = ARC_NONE;
+  gap = MAX_OF(gap, 1u);
   for (size_t i = 0, words = set_words(e); i < words; i++)
     for (uint64_t rest = e->graph.set[i]; rest != 0; rest &= rest - 1, rank++) {
       if (rank == gap)
@@ -160,7 +161,7 @@ static void end_goal(struct elimination *e) {
     begin(e, ELIMINATION_TRIMMING, SWEEP_TRIM, ARC_NONE);
   } else {
     e->pivots = e->pivots > e->size / 4 ? 1 : e->pivots + e->pivots * 2 / 5 + 1;
-    mark_some(e, MAX_OF(e->size / e->pivots, 1u), true);
+    mark_some(e, e->size / e->pivots, true);
     begin(e, ELIMINATION_PIVOTING, SWEEP_REACH, ARC_NONE);
   }
 }

@@ -129,9 +129,9 @@ void fair_event_goals(struct fair *f, const uint8_t *row, uint32_t length,
                       struct ts_event event, uint64_t *met, uint64_t *enabled) {
   const struct ts *ts = f->worker->search->ts;
   (void)fair_event(f, row, length, event);
-  for (uint32_t word = 0; word < f->words; word++)
+  met[0] = f->taken[0] | ts_code(ts)->marks(ts, row, length, event);
+  for (uint32_t word = 1; word < f->words; word++)
     met[word] = word < f->pair_word ? f->taken[word] : 0;
-  met[0] |= ts_code(ts)->marks(ts, row, length, event);
   bits_unite(f->pair_word, enabled, f->enabled);
 }
 
@@ -262,7 +262,7 @@ static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *ro
   assert(to <= UINT32_MAX);
   struct arc arc = {(uint32_t)to, 0, met[0]};
   for (uint32_t word = 1; word < f->pair_word; word++)
-    for (uint64_t rest = met[word]; rest != 0; rest &= rest - 1) {
+    for (uint64_t rest = f->taken[word]; rest != 0; rest &= rest - 1) {
       if (arc.goal != 0 && !push_arc(f, arc))
         return false;
       arc.goal = 64 * word + (uint32_t)__builtin_ctzll(rest);

@@ -35,7 +35,8 @@ enum {
    * quadruple, so that all early checks together cost about as much as the last one. */
   FIRST_CHECK = 4,
   FEW_STATES = 1 << 16,
-  SLICE_COST = 2000000 /* of the steps between two polls */
+  CHECK_BYTES = sizeof(struct elimination) + (128 << 10), /* with typical buffers */
+  SLICE_COST = 2000000                                    /* of the steps between two polls */
 };
 
 /* The arcs in a checkpoint of version 1.2.0 or earlier. */
@@ -49,6 +50,7 @@ struct owcty {
   struct worker *worker;
   struct fair *fair;
   struct elimination *check; /* the one that is under way, or NULL */
+  bool has_reserve;          /* between checks, their fixed memory is claimed */
   bool is_complete;          /* all states are expanded, so that is the last */
   uint64_t next_check;       /* the expanded states at the next early check */
   uint64_t checked_arcs;     /* the arcs at the previous one */
@@ -119,7 +121,7 @@ static int compare_nodes(const void *a, const void *b) {
 /* Lists the entries of the cycle's nodes, sorted, and returns their number. */
 static size_t list_entries(struct owcty *d, struct arc_entry *list) {
   struct arc_graph *g = &d->check->graph;
-  struct logged_arc arc;
+  struct logged_arc arc = {0};
   for (tape_rewind(&g->reader, &d->check->tour); tape_has_more(&g->reader);) {
     tape_take(&g->reader, &arc, arc_bytes(g));
     bits_set(g->marked, arc.to);
@@ -171,7 +173,7 @@ static bool follow_cycle(struct owcty *d, struct arc_entry *list, struct ts_even
     return false;
   uint8_t *row = memmove(walk_row(&w->walk, WALK_PARENT), walk.state, w->walk.stride);
   for (tape_rewind(&g->reader, &d->check->tour); tape_has_more(&g->reader); stem++) {
-    struct logged_arc arc;
+    struct logged_arc arc = {0};
     tape_take(&g->reader, &arc, arc_bytes(g));
     const struct arc_entry *to =
         bsearch(&(struct arc_entry){.node = arc.to}, list, n, sizeof *list, compare_nodes);
@@ -222,6 +224,19 @@ static void doubt_names(const struct owcty *d) {
         "the search for cycles has lost a state: this is a fault in Cairn";
 }
 
+/* Without the reserve, a search could find all states and then be unable to begin its check. */
+static void set_reserve(struct owcty *d, bool is_wanted) {
+  struct budget *budget = d->worker->search->budget;
+  if (d->has_reserve)
+    budget_return(budget, BUDGET_OTHER, CHECK_BYTES);
+  d->has_reserve = is_wanted && budget_claim(budget, BUDGET_OTHER, CHECK_BYTES);
+}
+
+static void open_check(struct owcty *d) {
+  set_reserve(d, false);
+  d->check = elimination_open(&d->log, d->worker->search->options->store.scale);
+}
+
 /* Takes the steps of a few milliseconds. False after the last. They do not count as work, since
  * a check may be skipped for lack of memory. */
 static bool run_slice(struct owcty *d) {
@@ -242,7 +257,7 @@ static bool check(struct owcty *d) {
   if (search_defers(w->search))
     w->search->store_kind->deferral->shrink(w->search->store);
   if (d->check == NULL)
-    d->check = elimination_open(&d->log, w->search->options->store.scale);
+    open_check(d);
   while (d->check != NULL && run_slice(d)) {
     w->stats.in_doubt = d->check->size;
     worker_check_limits(w);
@@ -257,7 +272,8 @@ static bool check(struct owcty *d) {
     doubt_names(d);
   elimination_close(d->check);
   d->check = NULL;
-  w->stats.in_doubt = 0;
+  set_reserve(d, !d->is_complete);
+  w->stats.in_doubt = d->is_complete && !fine ? d->log.summary.n_nodes : 0;
   d->checked_arcs = d->log.summary.n_arcs;
   if (d->log.blocks.has_failed || w->search->disk.has_lost_data)
     search_limit(w->search, SEARCH_MEMORY);
@@ -345,7 +361,7 @@ static bool serialize_owcty(struct worker *w, struct sink *sink) {
   if (!arc_log_serialize(&d->log, sink))
     return false;
   if (has_check && sink_is_reading(sink))
-    d->check = elimination_open(&d->log, w->search->options->store.scale);
+    open_check(d);
   return !has_check || (d->check != NULL && elimination_serialize(d->check, sink));
 }
 
@@ -373,6 +389,7 @@ static void close_owcty(struct worker *w) {
   if (d == NULL)
     return;
   watches_remove(&w->watches, d);
+  set_reserve(d, false);
   free_old_arcs(d);
   elimination_close(d->check);
   arc_log_close(&d->log);
@@ -394,7 +411,8 @@ static bool open_owcty(struct worker *w) {
   const bool fine = tapes_open(&d->log.blocks, s->budget, &s->disk, s->options->store.scale);
   arc_log_init(&d->log, d->fair != NULL ? fair_words(d->fair) : 0);
   watches_add(&w->watches, (struct watch){.events = WATCH_FIRED, .context = d, .fired = fired});
-  return fine && d->fair != NULL;
+  set_reserve(d, true);
+  return fine && d->fair != NULL && d->has_reserve;
 }
 
 /* It declares one mark because the parallel search, which this name also selects, has no more.

@@ -5,10 +5,10 @@
  * changes. One keeps only the states that are reachable, within the set, from the target of an
  * accepting arc in it. The other removes the states without a predecessor in the set.
  *
- * If the set does not become empty, one more pass gives each of its states a predecessor. That is the
- * source of an accepting arc for the states where the pass begins, and otherwise the state from
- * which it was first reached. Links of the second kind alone form no cycle, so following the
- * links backwards ends in an accepting cycle.
+ * If the set does not become empty, one more pass gives each of its states a predecessor. That
+ * is the source of an accepting arc for the states where the pass begins, and otherwise the
+ * state from which it was first reached. Links of the second kind alone form no cycle, so
+ * following the links backwards ends in an accepting cycle.
  */
 #include "search/error/trail.h"
 #include "search/fire.h"

@@ -15,15 +15,15 @@ active proctype A() { do :: d_step { x < N -> x++ } :: else -> break od }
 active proctype B() { do :: y = 1 - y od }
 """
 PLAIN = ["--engine", "explicit", "--compiler", "tcc", "--warn", "no-vacuity", "--force"]
-AGAIN = "note: searching again with --cycles owcty, which can use the disk: memory is full after"
+AGAIN = "note: searching again with --cycles owcty, which can use the disk: memory is full"
 
 
-def run_grid(t, *words, side=13, status=0):
+def run_grid(t, *words, side=13, room=4, status=0):
     if t.is_sanitized():
         t.skip("the parts of the budget are too large")
     t.file("m.pml", GRID + f"ltl ends {{ <> ({SUM} == 5 * SIDE) }}\nltl never_ends {{ <> ({SUM} > 5 * SIDE) }}\n")
     done = t.run("check", "m.pml", "-D", f"SIDE={side}", *PLAIN, "--reduce", "dead", "--plan", "auto",
-                 "--memory", t.room(4), "--json", "-", *words, status=status)
+                 "--memory", t.room(room), "--json", "-", *words, status=status)
     return json.loads(done.stdout), done.stderr
 
 
@@ -79,6 +79,15 @@ def check_the_default_limit_leaves_room_for_the_arcs(t):
 def check_threads_give_way_to_the_disk(t):
     answer, notes = run_grid(t, "--claim", "ends", "--threads", "2", side=15)
     assert "with --cycles owcty on one thread" in notes and answer["states"]["stored"] == 16 ** 5, notes
+
+
+@huge
+def check_a_search_that_finds_all_states_can_check_them_or_says_so(t):
+    answers = [run_grid(t, "--claim", "ends", "--order", "bfs", room=quarters / 4, status=None)[0]
+               for quarters in range(10, 17)]
+    complete = [answer for answer in answers if answer["states"]["stored"] == 14 ** 5]
+    assert complete[-1]["verdict"] == "verified"
+    assert all(answer["verdict"] == "verified" or "these are all" in answer["reason"] for answer in complete), complete
 
 
 def check_an_early_cycle_ends_the_search(t):

@@ -281,5 +281,15 @@ def check_millions_of_states_in_16_mib(t):
         assert answer["memory"]["peak_resident"] <= 16 << 20, name
 
 
+@huge
+def check_clocks_that_only_seem_unbounded_go_to_the_disk(t):
+    """They look so for a part of the search, and in some of these budgets the memory is full then."""
+    if public.lack("models/dve"):
+        t.skip(public.lack("models/dve"))
+    runs = [t.run("check", str(public.SHARED / "models/dve/brp2.6.dve"), "--memory", t.room(mib))
+            for mib in (6.5, 7, 7.5)]
+    assert any("has stopped growing" in done.stderr for done in runs)
+
+
 if __name__ == "__main__":
     sys.exit(main(globals()))

@@ -3,9 +3,9 @@
 
     disk_cycles.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--keep-going] [--no-shrink]
 
-Each model is searched under each kind of fairness. Blocks are tiny and go to files, the states are in the store `sorted`
-or migrate there, and reductions take turns. One search is stopped by a time limit and resumed. Verdicts must agree, and
-lassos must replay and be fair.
+Each model is searched under each kind of fairness. Blocks are tiny and go to files, the states are in the store
+`sorted` or migrate there, and reductions take turns. One search is stopped by a time limit and resumed. Verdicts must
+agree, and lassos must replay and be fair.
 """
 import os
 import random
