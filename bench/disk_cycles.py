@@ -3,7 +3,7 @@
 
     bench/disk_cycles.py [--cairn PROGRAM] [--tsv FILE] [CHECK...]
 
-Each is the plain command with --engine explicit, on one core. It takes about three minutes.
+Each is the plain command with --engine explicit, on one core. It takes about two minutes.
 """
 import argparse
 import re
