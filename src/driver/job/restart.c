@@ -46,9 +46,8 @@ static bool suits_sorted(const struct attempt *a) {
 }
 
 /* The stores of several partitions need more memory than a single store, so one thread may get
- * further if the store `sorted` is ruled out. A resumed search is not repeated,
- * because that would overwrite its checkpoint. Nor is a tentative one, which may be abandoned
- * anyway. */
+ * further if the store `sorted` is ruled out. A resumed search is not repeated, because that
+ * would overwrite its checkpoint. Nor is a tentative one, which may be abandoned anyway. */
 static bool may_fit_one_thread(const struct job *job, const struct job_request *request,
                                const struct attempt *a) {
   return job_may_use_one_thread(job, request) && !request->is_tentative && !suits_sorted(a) &&

@@ -167,6 +167,8 @@ bool stages_may_probe(const struct plan *p, const struct plan_task *task) {
  * an error of another. Random probes therefore do without it. */
 void stages_make_probe(struct search_options *search, enum search_siblings siblings,
                        uint64_t n) {
+  if (search->engine != NULL && (search->engine->needs & ENGINE_AFTER)) /* that needs levels */
+    search->engine = engine_by_name("scc");
   search->order.kind = frontier_by_name("dfs");
   search->order.siblings = siblings;
   if (search->order.siblings == SEARCH_SHUFFLED)

@@ -401,6 +401,7 @@ static void close_owcty(struct worker *w) {
 static bool open_owcty(struct worker *w) {
   struct search *s = w->search;
   struct owcty *d = budget_alloc(s->budget, BUDGET_OTHER, sizeof *d);
+  assert(rules_is_numbered(w->order));
   w->engine_data = d;
   if (d == NULL)
     return false;

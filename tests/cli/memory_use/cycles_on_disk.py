@@ -112,6 +112,15 @@ def check_fairness_keeps_the_search_on_one_thread(t):
             t.check(model, "-D", "N=9", "--claim", "f", *words, "--threads", "2", "--no-parents")
 
 
+def check_probes_keep_a_depth_first_algorithm(t):
+    t.environment.update(CAIRN_SCALE="100000", CAIRN_WINNER="random_probe")
+    for fairness, status in ("weak", 0), ("none", 1):
+        done = t.run("check", t.file("m.pml", CHAIN), "-D", "N=200", "--ltl", "<> (x == N)", "--fairness", fairness,
+                     "--store", "sorted", "--plan", "auto", "--plan-after", "1", *PLAIN, "--json", "-", status=status)
+        answer = json.loads(done.stdout)
+        assert answer["plan"]["stage"] == "probe" and answer["memory"]["disk"] == 0, answer["plan"]
+
+
 def check_a_cycle_counts_in_a_lossy_store_without_parents(t):
     t.check(t.file("m.pml", CHAIN), "-D", "N=9", "--ltl", "<> (x == N)", "--cycles", "owcty", "--store", "compact",
             "--no-parents", status=1)

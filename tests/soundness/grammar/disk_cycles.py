@@ -41,7 +41,8 @@ class DiskCycles(engines.Engines):
         store = r.choice([["--store", "sorted"], ["--order", "bfs", "--move-after", str(after)]])
         options = ["--fairness", fairness, "--memory", "512M", *store,
                    *r.choice([[], ["--reduce", "auto"], ["--plan", "auto", "--plan-after", "1"]])]
-        self.plan = {"CAIRN_SCALE": "100000", "CAIRN_WINNER": "main", "CAIRN_CPUS": r.choice("1114")}
+        self.plan = {"CAIRN_SCALE": "100000", "CAIRN_CPUS": r.choice("1114"),
+                     "CAIRN_WINNER": r.choice(["main", "main", "main", "random_probe"])}
         if fairness == cycles.FAIRNESS[seed % 3]:
             options += self.interrupted(options, plain["events"] * r.uniform(1e-6, 2e-5) + 1e-4)
         answer = self.symbolic(options, False, engine=())
