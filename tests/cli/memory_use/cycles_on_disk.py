@@ -19,8 +19,6 @@ AGAIN = "note: searching again with --cycles owcty, which can use the disk: memo
 
 
 def run_grid(t, *words, side=13, room=4, status=0):
-    if t.is_sanitized():
-        t.skip("the parts of the budget are too large")
     t.file("m.pml", GRID + f"ltl ends {{ <> ({SUM} == 5 * SIDE) }}\nltl never_ends {{ <> ({SUM} > 5 * SIDE) }}\n")
     done = t.run("check", "m.pml", "-D", f"SIDE={side}", *PLAIN, "--reduce", "dead", "--plan", "auto",
                  "--memory", t.room(room), "--json", "-", *words, status=status)
@@ -30,7 +28,8 @@ def run_grid(t, *words, side=13, room=4, status=0):
 def check_the_command_goes_on_by_itself(t):
     answer, notes = run_grid(t, "--claim", "ends", "--fairness", "weak")
     assert AGAIN in notes and answer["guarantee"] == "exact" and answer["states"]["stored"] == 14 ** 5, notes
-    assert answer["memory"]["disk"] > 0 and answer["memory"]["peak_resident"] <= answer["memory"]["budget"]
+    assert answer["memory"]["disk"] > 0
+    assert t.is_sanitized() or answer["memory"]["peak_resident"] <= answer["memory"]["budget"]
 
 
 @large
