@@ -286,7 +286,7 @@ def block_propositions(n):
 
 
 def premises(n):
-    """One more than the limit is translated with the conclusion, which has no proposition to spare."""
+    """The conclusion has no proposition to spare, so no premise can be translated with it."""
     groups = [" && ".join(f"[] <> (x != 100 + {i})" for i in range(k, min(k + 32, n))) for k in range(0, n, 32)]
     return WHEEL + "ltl f { ((" + ") && (".join(groups) + ")) -> (" + each(64, "[] (x != 10 + @)", " && ") + ") }\n"
 

@@ -71,7 +71,7 @@ LIMITS = [
     Limit("nesting of operators", m.formula_nesting, 1000, 2, "nests more than 1000"),
     Limit("nesting of operators", m.formula_nesting_of_next, 1000, 2, "nests more than 1000", True),
     Limit("nesting of operators", m.formula_parentheses, 1000, 2, "nests more than 1000", True),
-    Limit("[fairness premises]", m.premises, 1024, 3, "more than 64 different"),
+    Limit("[fairness premises]", m.premises, 1024, 3, "more than 1024 fairness premises"),
     Limit("conditions of [stated", m.fair_conditions, 4096, 3, "more than 4,096 conditions of fairness", True),
     Limit("atomic propositions", m.propositions, 64, 3, "more than 64 different"),
     Limit("atomic propositions", m.block_propositions, 64, 3, "more than 64 different"),
