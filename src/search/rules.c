@@ -302,7 +302,7 @@ static bool never_migrates(const struct rules_case *c) {
 
 static bool lossy_migration_in_cycles(const struct rules_case *c) {
   return c->search->store.migrates && c->search->store.allow_lossy && looks_for_cycles(c) &&
-         ((engine_needs(c) & (ENGINE_BITS | ENGINE_GETS)) || is_partitioned(c));
+         ((engine_needs(c) & ENGINE_BITS) || is_partitioned(c));
 }
 
 static bool lossy_without_migration(const struct rules_case *c) {

@@ -37,9 +37,7 @@ void search_try_stores(search_function *search, const struct ts *ts,
                        const struct search_options *options, double began,
                        struct search_result *result);
 
-/* True if the search on disk that would follow this one is likely to do better than a slow
- * store.
- */
+/* Whether the search on disk that would follow is likely to do better than a slow store. */
 bool search_yields_to_disk(const struct search_options *, const struct search_result *);
 /* Whether the search could have started with this store. Cycle searches and parallel searches
  * rule some out. */
