@@ -3,7 +3,7 @@
 HOLDS = "--ltl '[]<>(a == 3) -> []<>(a > 2)'"
 FAILS = "--ltl '<>[](a == 0)'"
 
-# Arguments of `cairn check` that find an error, or with a log those of `cairn conform`.
+# Arguments of `cairn check` that find an error or a witness, or with a log those of `cairn conform`.
 TRAILS = {
     "log-mismatch": "logged.pml logged.log -D STEP=2",
     "log-violated": "logged.pml logged.log -D STEP=1",
@@ -220,6 +220,20 @@ for name, words in [("", ""), ("-weak", " --fairness weak"), ("-ndfs", " --cycle
 TRAILS |= {"marked-stop": "marked.pml --claim second", "marked-step": "marked.pml --claim rises"}
 CHECKPOINTS |= {"marked-fair": "marked.pml --claim first --plan none",
                 "marked-step": "marked.pml --claim first_rises --plan none"}
+# Binders, definitions, arrays of two dimensions and an unordered channel.
+TRAILS |= {"votes-count": "votes.pml -D FICKLE --claim one_leader",
+           "votes-forall": "votes.pml --claim each_leads",
+           "votes-overflow": "votes.pml --claim none --property no-overflow",
+           "votes-witness": "votes.pml --claim none --reachable '<> [] elected(1)'"}
+CHECKPOINTS |= {"votes": "votes.pml", "votes-reduced": "votes.pml --property safety --reduce auto",
+                "votes-fair": "votes.pml --claim some_leader --plan none",
+                "votes-step": "votes.pml --claim votes_stay --plan none"}
+# Cycles on disk, under stated fairness and with premises.
+TRAILS |= {"arcs-stated": "votes.pml --claim each_leads --store sorted",
+           "arcs-premises": "links.pml --claim stuck --store sorted"}
+for name, words in [("arcs-stated", "votes.pml --claim some_leader"),
+                    ("arcs-premises", "links.pml --claim goes_round")]:
+    CHECKPOINTS[name], VARIABLES[name] = f"{words} --store sorted --memory 1G", {"CAIRN_SCALE": "300"}
 
 # The same as CHECKPOINTS, on two MPI ranks.
 SETS = {
@@ -228,6 +242,7 @@ SETS = {
     "ranks-planned": f"counters.dve {PLANNED} --invariant 'c < 8'",
     "ranks-shared": f"paths.pml -D LAST {PLANNED}",
     "ranks-symmetric": "users.pml --reduce symmetry",
+    "ranks-votes": "votes.pml --property safety",
     "ranks-missed-goto": MISSED["missed-goto"],
     "ranks-missed-provided": "provided.pml --plan none",
     "ranks-lost-initial": LOST["lost-initial"],
@@ -239,6 +254,7 @@ SNAPSHOTS = {
     "sets-planned": ("mixers.pml", "0.01", {"CAIRN_SCALE": "1000"}),
     "sets-alone": ("wheels.pml --engine symbolic", "0.000001", INLINE),
     "sets-premises": ("links.pml --claim goes_round --engine symbolic", "0.000001", INLINE),
+    "sets-votes": ("votes.pml --claim some_leader --engine symbolic", "0.000001", INLINE),
 }
 
 # The last checkpoint is written before this many visits of a search; by default 150.

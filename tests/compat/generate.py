@@ -24,7 +24,8 @@ def store(path, data):
 
 def trails(w, golden):
     for name, arguments in cases.TRAILS.items():
-        if w.run(f"{'conform' if '.log' in arguments else 'check'} {arguments} --trail {name}.trail").returncode == 1:
+        w.run(f"{'conform' if '.log' in arguments else 'check'} {arguments} --trail {name}.trail")
+        if (w.folder / f"{name}.trail").exists():
             if not (golden / f"{name}.trail").exists():
                 store(golden / f"{name}.trail.xz", lzma.compress((w.folder / f"{name}.trail").read_bytes()))
             yield name, arguments
