@@ -73,7 +73,7 @@ def check_trail(w, golden, name, arguments, _):
     text = stored(golden / f"{name}.trail").decode()
     (w.folder / "golden.trail").write_text(text)
     # Format 1 does not record the options of the model, and no format grants --allow-c.
-    needed = r"(?:-D|--send-full|--end-queues) \S+" if text.startswith("cairn trail 1") else "--allow-c"
+    needed = r"(?:-D|--send-full|--end-queues) \S+" if text.startswith("cairn trail 1\n") else "--allow-c"
     words = ["trail --json -", arguments.split()[0], "golden.trail", *re.findall(needed, arguments)]
     done = w.run(" ".join(words))
     assert done.returncode == 0 and "the run still" not in done.stderr, done.stderr  # the hash must still match
