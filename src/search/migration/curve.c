@@ -11,8 +11,8 @@
  *
  * A store without an index, the automaton, follows that power law as a whole.
  *
- * The error factors below are calibrated on bench/results/size-extrapolation.tsv, and cover
- * most estimates, but not all.
+ * The error factors below cover most estimates from a half to a sixteenth of the states, but
+ * not all. `make estimates` compares estimates with measured sizes.
  */
 #include "search/migration/curve.h"
 
