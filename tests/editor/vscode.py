@@ -144,8 +144,8 @@ def check_from_a_typing_mistake_to_stepping_backwards(t):
         for step in 8, 7, 6:
             w.click(w.find(".debug-toolbar .codicon-debug-step-back"))
             w.find(".debug-call-stack .monaco-list-row", f"after step {step} of 9")
+        w.find(".debug-variables .monaco-list-row", "0 -> 1")  # the rows stop moving when they show this step
         w.click(w.find(".debug-variables .monaco-list-row", "Globals"))
-        w.find(".debug-variables .monaco-list-row", "0 -> 1")
         w.find(".debug-variables .monaco-list-row", "busy")
         w.pick(">Notifications: Clear All Notifications", "Clear All")
         w.until("!document.querySelector('.notification-toast')")
