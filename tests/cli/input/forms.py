@@ -156,7 +156,8 @@ def check_an_empty_each_takes_no_step(t):
     text = """bit g; inline f(n) { each (k : 1 .. n) { g } }
 active proctype P() { if :: %s :: else -> assert(false) fi }"""
     for option in ["f(0); g", "{ { f(0) }; f(0) }; g", "any (i : 0 .. 1 where g) f(0); g = i", "atomic { f(0); g }",
-                   "each (i : 0 .. 1) { f(i) }"]:
+                   "each (i : 0 .. 1) { f(i) }", "f(0); each (i : 0 .. 1 where i != _pid) { g }",
+                   "{ each (i : 0 .. 1 where i < 0) { g } }; atomic { f(0); each (i : 0 .. 1 where i > _pid) { g } }"]:
         done = t.run("check", t.file("m.pml", text % option), status=1)
         assert done.stdout.startswith("violated: assertion: false"), (option, done)
 

@@ -473,6 +473,7 @@ static struct promela_stmt *parse_stmt(struct promela_parser *p) {
   const uint32_t first = p->n_consumed;
   bool ok = true;
   p->is_at_guard |= labels.n > 0;
+  const bool was_at_guard = p->is_at_guard; /* even the body of an empty `each` changes it */
   if (labels.n > 0 && (at_separator(p) || at_end_of_sequence(p))) {
     make_skip(p, stmt, labels.at[0].position);
   } else if (at_call(p)) {
@@ -488,7 +489,7 @@ static struct promela_stmt *parse_stmt(struct promela_parser *p) {
   }
   p->depth--;
   p->has_statements = true;
-  p->is_at_guard &= ok && promela_is_empty_block(stmt);
+  p->is_at_guard = was_at_guard && ok && promela_is_empty_block(stmt);
   for (uint32_t i = 0; ok && i < labels.n; i++) {
     struct promela_label *label =
         promela_declare_label(p, labels.at[i].name, labels.at[i].position, stmt);
