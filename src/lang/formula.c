@@ -145,6 +145,11 @@ static bool declares(void *context, const char *name, bool is_called) {
                                   (struct span){text, 0, text->length});
 }
 
+static bool varies(void *context, const char *name) {
+  const struct language_atoms *atoms = ((const struct atom_reader *)context)->atoms;
+  return atoms->is_constant == NULL || !atoms->is_constant(atoms->context, name);
+}
+
 static void push(struct arena *arena, struct language_claims *claims, struct claim *claim) {
   claim->first_atom = claims->n_atoms;
   claims->n_atoms += claim->n_atoms;
@@ -161,6 +166,7 @@ static bool add_formula(struct arena *arena, struct diag *diag, const struct sou
                                     .context = &reading,
                                     .is_flat = atoms->is_flat && !atoms->is_tolerant,
                                     .declares = atoms->is_tolerant ? NULL : declares,
+                                    .varies = atoms->is_tolerant ? NULL : varies,
                                     .selects = selects,
                                     .is_unlimited = true};
   const struct ltl_formula *f =
@@ -414,6 +420,15 @@ static bool has_name(void *context, const char *name, bool is_called) {
   return text != NULL && text->length > 0;
 }
 
+static bool is_constant(void *context, const char *name) {
+  const struct ir_context *a = context;
+  struct arena *arena = a->model->arena;
+  const struct ir_expr *e =
+      conditions_read(a->language, a->model, diag_open(arena),
+                      source_make(arena, "", name, (uint32_t)strlen(name)));
+  return e != NULL && ir_range(e).low == ir_range(e).high;
+}
+
 static bool add_claim(const struct language *language, struct ir_model *model,
                       struct diag *diag, const struct source *source, enum content content,
                       enum premises_use premises) {
@@ -426,6 +441,7 @@ static bool add_claim(const struct language *language, struct ir_model *model,
       .is_tolerant = model->is_tolerant,
       .is_flat = (language->traits & LANGUAGE_FLAT_LOGIC) != 0,
       .declares = has_name,
+      .is_constant = is_constant,
       .expanded = content != AUTOMATA ? formula_expand(language, model, source) : NULL};
   struct language_claims claims = {.n_atoms = model->atoms.n, .hash = model->hash};
   if (!read_claims(model->arena, diag, source, &atoms, &claims, content))

@@ -198,6 +198,7 @@ struct language_atoms {
   bool is_flat;     /* the language has LANGUAGE_FLAT_LOGIC */
   /* Like ltl_reader.declares, for the names that `add` does not take alone. May be NULL. */
   bool (*declares)(void *context, const char *name, bool is_called);
+  bool (*is_constant)(void *context, const char *name); /* NULL if no name is */
   const struct ir_model *arrows; /* the model, if it has LANGUAGE_ARROWS; or NULL */
 };
 

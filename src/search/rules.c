@@ -508,8 +508,8 @@ const struct rule rules[] = {
     {"moves, cycles", lossy_migration_in_cycles,
      "--cycles {cycles} keeps data with each state, and the stores that --allow-lossy permits "
      "have no room for it",
-     "leave out --allow-lossy, or use --cycles ndfs",
-     "--ltl []<>x==0 --cycles scc --allow-lossy", "--ltl []<>x==0 --cycles ndfs --allow-lossy",
+     "leave out --allow-lossy, or use --cycles owcty on one thread",
+     "--ltl []<>x==0 --cycles scc --allow-lossy", "--ltl []<>x==0 --cycles owcty --allow-lossy",
      true},
     {"moves, lossy", lossy_without_migration,
      "--allow-lossy only has an effect with --store auto, with --order {orders that move} and "
@@ -628,9 +628,9 @@ const struct rule rules[] = {
      "--ltl []<>x==0 --cycles owcty --order bfs", false},
     {"cycles, store", cycles_without_bits,
      "--cycles {cycles} keeps a number with each state, and --store {store} has no room for it",
-     "use --store {stores with bits}, or --cycles ndfs",
+     "use --store {stores with bits}, or --cycles owcty",
      "--ltl []<>x==0 --cycles scc --store compact",
-     "--ltl []<>x==0 --cycles ndfs --store compact", false},
+     "--ltl []<>x==0 --cycles owcty --store compact", false},
     {"threads, numbers", threads_without_numbers,
      "{threads|ranks} check liveness by --cycles owcty, which needs a store that numbers its "
      "states, and --store {store} does not",

@@ -27,6 +27,11 @@ void ltl_hint_at_grouping(struct diag *diag) {
   diag_hint(diag, "write (a || b) && c, or a || (b && c)");
 }
 
+void ltl_hint_at_old(struct diag *diag) {
+  diag_hint(diag, "to compare with the state before a step, write [] (n >= old(n)) in Promela; "
+                  "otherwise put the whole comparison in parentheses");
+}
+
 void ltl_hint_at_leads_to(struct diag *diag) {
   diag_hint(diag, "for p ~> q, p leads to q, write [] (p -> <> q)");
 }

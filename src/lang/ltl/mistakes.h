@@ -32,6 +32,11 @@ bool ltl_hint_at_arrow(struct diag *, struct span error);
 /* The error for a unary operator, such as `next`, that may as well be the model's name. */
 #define LTL_DECLARED "the model declares '%s', but a formula cannot use that name"
 
+/* The error for `X(n) >= n`, and its hint. It means `X (n >= n)`, which holds in any model. */
+#define LTL_NO_NEXT_VALUE                                                                      \
+  "this operator applies to the whole comparison, and gives no next value"
+void ltl_hint_at_old(struct diag *);
+
 /* The error for "and" beside "or" in a condition about a DVE model, and its hint. */
 #define LTL_MIXED "this mixes 'and' with 'or', which DVE and formulas group differently"
 void ltl_hint_at_grouping(struct diag *);

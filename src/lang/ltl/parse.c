@@ -418,13 +418,36 @@ static bool check_operator_word(struct parser *p) {
   return false;
 }
 
+/* Rejects the operand of X that begins at `t` and has just been parsed, if it is an expression
+ * in which a variable follows the first parentheses. The author of `X(n) >= n` means the next
+ * value of n. */
+static bool check_next_operand(struct parser *p, struct ltl_token t, uint32_t begin) {
+  if (p->reader == NULL || p->reader->varies == NULL || t.kind != LTL_T_OPEN)
+    return true;
+  skip_group(p, true, &t);
+  for (; t.begin < p->end; t = token_after(p, t)) {
+    const char *text = p->source->text + t.begin;
+    if (is_operand(p, t) && !ascii_is_digit(*text) &&
+        p->reader->varies(p->reader->context, arena_text(p->arena, text, t.end - t.begin))) {
+      diag_error(p->diag, span_of(p, begin, p->end), LTL_NO_NEXT_VALUE);
+      ltl_hint_at_old(p->diag);
+      p->has_hint = true;
+      return false;
+    }
+  }
+  return true;
+}
+
 static struct ltl_node *parse_unary(struct parser *p, enum ltl_op op) {
   const uint32_t begin = p->token.begin;
   if (!check_operator_word(p))
     return NULL;
   consume(p);
+  const struct ltl_token first = p->token;
   const struct ltl_node *a = parse_operand(p);
-  return a == NULL ? NULL : make_operator(p, op, a, NULL, begin);
+  if (a == NULL || (op == LTL_NEXT && !check_next_operand(p, first, begin)))
+    return NULL;
+  return make_operator(p, op, a, NULL, begin);
 }
 
 /* The text after a run of "!" decides whether they negate a formula or start an expression. */

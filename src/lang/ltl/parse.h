@@ -26,6 +26,8 @@ struct ltl_reader {
   /* True if the model has this name; with `is_called`, as a macro with arguments. The operator
    * of that name is then an error where the name could be meant. May be NULL. */
   bool (*declares)(void *context, const char *name, bool is_called);
+  /* False if this name is a constant. `X(n) >= name` is otherwise an error. May be NULL. */
+  bool (*varies)(void *context, const char *name);
   /* True if "->" after this name selects a member, and is no implication. May be NULL. */
   bool (*selects)(void *context, const char *name, size_t length);
   bool is_unlimited; /* there may be more than LTL_ATOMS, which ltl_formula does not list */

@@ -21,6 +21,20 @@ DVE = """byte x;
 process P { byte y; state a, b; init a; trans a -> b { effect x = 1, y = 1; }, b -> b {}; }
 system async;
 """
+# Written by version 1.2.0.
+OLD_NEXT = """cairn trail 7
+model 986c2927d0f6f9cb m.pml
+option ltl=[] (X(n) >= m)
+claim [] (X(n) >= m)
+statement 0 0 P[0]: n--
+statement 1 1 P[0]: n--
+initial 0
+events 2
+0 0
+1 1
+error claim-violated 0 after
+end
+"""
 
 
 def check_macros(t):
@@ -156,6 +170,26 @@ def check_a_guarded_formula_with_next_is_reduced(t):
     words = ["m.pml", "--ltl", f"[] (({p} && X !{p}) -> X (i < 4))"]
     reduced = t.check(*words, "--reduce", "merge")
     assert reduced["states"]["stored"] < t.check(*words, "--plan", "none")["states"]["stored"]
+
+
+def check_next_gives_no_value(t):
+    t.file("m.pml", "#define N (1 + 1)\nmtype = { A }; byte n = 3, a[4]; active proctype P() { n--; n--; n-- }")
+    t.file("m.dve", DVE)
+    net = f"{t.source}/tests/compat/models/ring.pnml"
+    for model, option, text in [("m.pml", "--ltl", "[] (X(n) >= n)"), ("m.pml", "--ltl", "[] (next(n) == n - 1)"),
+                                ("m.pml", "--ltl", "[] (X(a[0]) - N <= a[0])"), ("m.pml", "--reachable", "X(n) < n"),
+                                ("m.pml", "--reachable", "<> (X(n) < n)"), ("m.dve", "--ltl", "[] (X(x) <= x)"),
+                                ("m.dve", "--ltl", "[] (X(P->y) <= P->y)"), (net, "--ltl", "[] (X(d) >= d)")]:
+        t.error("check", model, option, text, says="gives no next value")
+    for text in "X (n) == N", "X (n) != A", "X (n >= a[0])", "X n >= a[0]", "X (n == 2) && n == 3":
+        t.check("m.pml", "--ltl", text)
+    t.run("spin", "-f", "[] (X(n) >= n)")
+
+
+def check_an_old_trail_may_apply_next_to_a_value(t):
+    t.file("m.pml", "byte n = 3, m = 2; active proctype P() { n--; n--; n-- }")
+    t.file("m.trail", OLD_NEXT)
+    assert "does not hold" in t.run("trail", "m.pml").stdout
 
 
 if __name__ == "__main__":

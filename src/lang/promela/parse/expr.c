@@ -305,7 +305,7 @@ static bool check_operator_word(struct promela_parser *p) {
 }
 
 /* A temporal operator takes a whole comparison. In `X(n) >= n`, the author means the next value
- * of n instead, and the formula would hold in any model. */
+ * of n instead. */
 static bool check_temporal_operand(struct promela_parser *p, const struct promela_expr *e) {
   const struct promela_expr *a = e->a, *first = a;
   bool reads_more = false;
@@ -315,10 +315,8 @@ static bool check_temporal_operand(struct promela_parser *p, const struct promel
     reads_more |= !promela_evaluate(first->b, PROMELA_NO_PID, &value);
   if (e->kind == PROMELA_NEXT && first->parenthesised && !first->is_bound && reads_more &&
       !p->model->is_tolerant) {
-    if (promela_error(p, promela_position_of(e),
-                      "this operator applies to the whole comparison, and gives no next value"))
-      promela_hint(p, "to compare with the state before a step, write [] (n >= old(n)); "
-                      "otherwise put the whole comparison in parentheses");
+    if (promela_error(p, promela_position_of(e), LTL_NO_NEXT_VALUE))
+      ltl_hint_at_old(p->diag);
     return false;
   }
   if (first != a && !p->is_command_line && !a->is_unrolled)
