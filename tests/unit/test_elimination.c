@@ -221,7 +221,7 @@ static void test_random_graphs_get_the_answer_of_the_definition(void **state) {
     }
     close_world(&w);
   }
-  assert_in_range(n_cyclic, GRAPHS / 4, GRAPHS * 3 / 4);
+  assert_true(n_cyclic >= GRAPHS / 4 && n_cyclic <= GRAPHS * 3 / 4);
   assert_int_equal(saved, (1u << ELIMINATION_NO_CYCLE) - 1);
 }
 
@@ -255,8 +255,10 @@ static uint64_t cost_of_chain(enum chain kind, uint32_t n) {
 
 static void test_chains_are_not_quadratic(void **state) {
   (void)state;
-  for (enum chain kind = UNFAIR_LOOPS; kind <= COUNTDOWN; kind++)
-    assert_in_range(cost_of_chain(kind, 16 << 10), 1, 16 * 4 * cost_of_chain(kind, 1 << 10));
+  for (enum chain kind = UNFAIR_LOOPS; kind <= COUNTDOWN; kind++) {
+    const uint64_t cost = cost_of_chain(kind, 16 << 10);
+    assert_true(cost > 0 && cost <= cost_of_chain(kind, 1 << 10) * 16 * 4);
+  }
 }
 
 static void test_the_join_notices_twins_and_missing_nodes(void **state) {

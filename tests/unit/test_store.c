@@ -989,7 +989,8 @@ static void index_grows_through_all_sizes(void **state) {
   (void)state;
   assert_int_equal(grow_through_all_sizes(0), 0);
   assert_int_equal(grow_through_all_sizes(INDEX_NARROW_ENTRIES), 0);
-  assert_in_range(grow_through_all_sizes(20000), 20000, 26000);
+  const uint64_t rehashed = grow_through_all_sizes(20000);
+  assert_true(rehashed >= 20000 && rehashed <= 26000);
 }
 
 static bool rehash_equal(void *context, uint64_t id, uint64_t *hash) {
@@ -1043,7 +1044,7 @@ static void narrow_tags_seldom_mislead(void **state) {
     if (index.simd)
       miss_simd(&index, mixed(id), &simd);
   }
-  assert_in_range(plain, EXPECTED * 3 / 4, EXPECTED * 5 / 4);
+  assert_true(plain >= EXPECTED * 3 / 4 && plain <= EXPECTED * 5 / 4);
   assert_int_equal(simd, index.simd ? plain : 0);
   index_close(&index);
   budget_close(budget);
