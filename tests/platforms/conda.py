@@ -53,9 +53,9 @@ def use(home: Path) -> int:
     steps.run("make try", "verified: no error in 20 states")
     steps.run_all(WITH_COMPILER)
     steps.run('export PKG_CONFIG_PATH="$HOME/my cairn/lib/pkgconfig"\n'
-              'eval "cc examples/verdict.c $(pkg-config --cflags --libs cairn) -o shared"\n'
+              'eval "$CC examples/verdict.c $(pkg-config --cflags --libs cairn) -o shared"\n'
               'flags=$(pkg-config --cflags --libs --static cairn)\n'
-              'eval "cc examples/verdict.c ${flags/-lcairn/-l:libcairn.a} -o static"')
+              'eval "$CC examples/verdict.c ${flags/-lcairn/-l:libcairn.a} -o static"')
     steps.shell = plain
     steps.run('LD_LIBRARY_PATH="$HOME/my cairn/lib" ./shared models/peterson.dve', "20 states")
     steps.run("./static models/peterson.dve", "20 states")

@@ -93,27 +93,32 @@ static struct ts_group *no_group(const struct analysis *a, struct ts_obstacle ob
   return out;
 }
 
-/* Runs out of work by itself, since the lack of a group is certain by now. */
-static struct ts_group *explain(struct analysis *a) {
+/* Leaves the obstacle as it is if the work runs out. It has a limit of its own, since the lack
+ * of a group is certain by now. */
+static void find_obstacle(struct analysis *a, struct ts_obstacle *obstacle) {
   struct terms *t = &a->network.terms;
-  if (a->network.model->weak != NULL) /* whose code has no statement to blame */
-    return no_group(
-        a, (struct ts_obstacle){
-               .cause = "the processes differ, or the code for their delayed stores does"});
-  struct ts_group *out = no_group(
-      a, (struct ts_obstacle){"the processes differ, and are too large to say where", {0}});
   jmp_buf *const outer = t->exhausted;
   const int64_t work = t->work;
   jmp_buf at;
   t->exhausted = &at;
   t->work = OBSTACLE_WORK;
   if (setjmp(at) == 0)
-    out->obstacle = group_obstacle(&a->machine, a->has_claim);
-  if (out->obstacle.cause == NULL)
-    *out = (struct ts_group){.obstacle.cause = no_copies};
+    *obstacle = group_obstacle(&a->machine, a->has_claim);
   t->exhausted = outer;
   t->work = work;
   t->stack.n = 0;
+}
+
+static struct ts_group *explain(struct analysis *a) {
+  if (a->network.model->weak != NULL) /* whose code has no statement to blame */
+    return no_group(
+        a, (struct ts_obstacle){
+               .cause = "the processes differ, or the code for their delayed stores does"});
+  struct ts_group *out = no_group(
+      a, (struct ts_obstacle){"the processes differ, and are too large to say where", {0}});
+  find_obstacle(a, &out->obstacle);
+  if (out->obstacle.cause == NULL)
+    *out = (struct ts_group){.obstacle.cause = no_copies};
   return out;
 }
 

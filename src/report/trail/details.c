@@ -84,11 +84,11 @@ static void note_transfer(void *context, uint32_t step, const struct ts_transfer
   if (value == NULL || ts_notes(shape)->n_statements > 0)
     return;
   const struct ts_channel *c = &ts_notes(shape)->channel[transfer->channel];
-  for (uint32_t i = 0; i < c->n_fields; i++) {
-    const size_t used = strlen(d->message);
-    snprintf(d->message + used, sizeof d->message - used, "%s%s", i > 0 ? ", " : "",
-             value_number(shape, &c->field[i], value[i], d->before).at);
-  }
+  size_t used = 0;
+  for (uint32_t i = 0; i < c->n_fields && used < sizeof d->message; i++)
+    used +=
+        (size_t)snprintf(d->message + used, sizeof d->message - used, "%s%s", i > 0 ? ", " : "",
+                         value_number(shape, &c->field[i], value[i], d->before).at);
 }
 
 static void raise_rank(struct details *d, uint32_t step, enum details_rank rank) {
