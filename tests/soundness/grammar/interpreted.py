@@ -66,6 +66,8 @@ def compare(args, name, path, options, number):
             return {"failed"}
     if args.states:
         done = subprocess.run([args.states, "-i", "-n", "100", path], capture_output=True, text=True, timeout=300)
+        if done.returncode == 77:  # a formula is refused, which the search for safety did not read
+            return {"left out"}
         if done.returncode != 0:
             print(f"FAIL {name}: {done.stdout}{done.stderr}")
             return {"failed"}
