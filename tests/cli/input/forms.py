@@ -385,6 +385,14 @@ ltl p { [] forall (i : 0 .. 2) { a[i] > 1 -> a[i] == 2 } }"""
     assert not t.run("check", protocol(t, "ewd840")).stderr
 
 
+def check_a_proctype_without_active_instances_gets_one_message(t):
+    model, formula = "byte n; proctype P() { L: n++ }\ninit { %s }\n", "[] forall (p in P) { n < p }"
+    for body, status, message in ("run P()", 2, "but 'P' is run"), ("skip", 0, "'P' has no instances"):
+        for claim, options in (f"ltl a {{ {formula} }}", []), ("", ["--ltl", formula]):
+            said = t.run("check", t.file("m.pml", model % body + claim), *options, status=status).stderr
+            assert said.count(message) == 1 and said.count("has no values") == (status == 0), said
+
+
 def check_mutants_change_the_text(t):
     t.file("m.pml", """byte a[2];
 let low(i) = a[i] < 2;

@@ -53,7 +53,7 @@ bool promela_at_binder(struct promela_parser *p, const char *word) {
 
 struct range {
   int64_t first, last;
-  bool is_fixed; /* it is the same wherever this text is read */
+  bool is_fixed; /* it has written ends, which are the same wherever this text is read */
 };
 
 static bool parse_bound(struct promela_parser *p, int64_t *bound) {
@@ -113,7 +113,8 @@ static bool find_later_pids(struct promela_parser *p, struct promela_name *name)
   return name->has_pids;
 }
 
-/* in PROCTYPE. Whether some `run` starts it too is known only at the end (resolve.c). */
+/* in PROCTYPE. Whether some `run` starts it is known only at the end, so resolve.c reports
+ * that, and an empty range. */
 static bool parse_pids(struct promela_parser *p, struct range *range) {
   promela_advance(p);
   if (!promela_at(p, PROMELA_T_NAME))
@@ -136,7 +137,7 @@ static bool parse_pids(struct promela_parser *p, struct range *range) {
     *ARENA_PUSH(p->arena, &p->fixups) =
         (struct promela_fixup){NULL, name, p->token.position, NULL};
   name->is_range = true;
-  *range = (struct range){name->first_pid, name->first_pid + name->n_pids - 1, true};
+  *range = (struct range){.first = name->first_pid, .last = name->first_pid + name->n_pids - 1};
   promela_advance(p);
   return true;
 }

@@ -399,12 +399,16 @@ static void warn_of_replaced_name(struct promela_parser *p, const struct promela
 /* A binder has taken the pids of the active instances. */
 static void check_range(struct promela_parser *p, const struct promela_fixup *fixup) {
   const struct promela_proctype *proctype = fixup->name->proctype;
-  if (proctype != NULL && proctype->is_run &&
-      promela_soft_error(
-          p, fixup->position,
-          "'in' needs a proctype whose instances are all active, but '%s' is run",
-          proctype->name))
-    promela_hint(p, "name the pids instead: (i : first .. last)");
+  if (proctype != NULL && proctype->is_run) {
+    if (promela_soft_error(
+            p, fixup->position,
+            "'in' needs a proctype whose instances are all active, but '%s' is run",
+            proctype->name))
+      promela_hint(p, "name the pids instead: (i : first .. last)");
+  } else if (fixup->name->n_pids == 0 && !p->model->no_suspects) {
+    diag_warning(p->diag, fixup->position.span,
+                 "this range has no values: '%s' has no instances", fixup->name->text);
+  }
 }
 
 void promela_resolve_fixups(struct promela_parser *p) {
