@@ -24,6 +24,8 @@ def new_user(home: Path) -> Steps:
         shutil.copy(need(tool), home / "bin" / tool)
     clone(home / "cairn")
     (home / "job.yml").write_text(fenced("ci.md", "yaml"))
+    # GitHub hosts this runner, but actionlint 1.7.12 predates it.
+    (home / "actionlint.yml").write_text("self-hosted-runner:\n  labels: [ubuntu-26.04]\n")
     environment = {name: value for name, value in os.environ.items()
                    if name.upper().endswith(("_PROXY", "_CA_BUNDLE")) or name.startswith("SSL_") or name == "CFLAGS"}
     environment.update(PATH=f"{home}/bin", HOME=str(home), MAMBA_ROOT_PREFIX=f"{home}/mamba", MAMBA_ALWAYS_YES="true",
@@ -38,7 +40,7 @@ def new_user(home: Path) -> Steps:
 def use(home: Path) -> int:
     steps = new_user(home)
     steps.run("micromamba create -p ~/lint -c conda-forge actionlint")
-    steps.run("~/lint/bin/actionlint .github/workflows/*.yml ~/job.yml")
+    steps.run("~/lint/bin/actionlint -config-file ~/actionlint.yml .github/workflows/*.yml ~/job.yml")
     steps.run("shellcheck scripts/compiler scripts/configure scripts/dist scripts/setup src/library/archive")
     create = printed("install.md", "micromamba create")
     steps.run("make try", create, 2)
