@@ -14,7 +14,6 @@ import scaling
 from least_memory import METHODS, MODELS
 
 HEAD = "# make figures ONLY="  # begins a file of results, before its benchmark, its date and its conditions
-AGAIN = "# again: "  # begins a line with the model, the method and the conditions of an entry that was measured later
 BLOCK = re.compile(r"^(<!-- figures:([\w-]+) -->\n).*?^(<!-- end -->)$", re.MULTILINE | re.DOTALL)
 PAGE = "docs/background/measurements.md"
 LEAST_PARALLEL_STATES = 1_000_000  # a smaller search mostly measures the start of its threads
@@ -40,12 +39,6 @@ class Results:
     def separate_rows(self, name: str) -> list[Row]:
         """The rows of a file that `make figures` does not renew."""
         return public.rows_of(self.folder / f"{name}.tsv")
-
-    def measured_again(self, name: str) -> dict[tuple[str, str], str]:
-        """The conditions of the entries that `figures.py --again` has replaced, by model and method."""
-        lines = (self.folder / f"{name}.tsv").read_text(encoding="utf-8").splitlines()
-        notes = (line.removeprefix(AGAIN).split("\t") for line in lines if line.startswith(AGAIN))
-        return {(model, method): head for model, method, head in notes}
 
 
 def column(rows: Iterable[Row], name: str) -> list[float]:
@@ -255,12 +248,10 @@ def least_memory(results: Results) -> str:
         choice = "†" * METHODS[row["method"]].index(row["options"])
         return f"**{row['mib']}**{choice} / {int(row['disk']) / 2**20:.0f} / {short(float(row['cpu_seconds']))}"
 
-    entries = table(["Method", *MODELS],
-                    [["million states", *(short(model.states / 1e6) for model in MODELS.values())],
-                     *([name, *(cell(*results.rows("least-memory", method=name, model=model)) for model in MODELS)]
-                       for name in METHODS)])
-    return "\n\n".join([entries, *(f"The entry for {method} on {model} was measured {origin(head)}."
-                                   for (model, method), head in results.measured_again("least-memory").items())])
+    return table(["Method", *MODELS],
+                 [["million states", *(short(model.states / 1e6) for model in MODELS.values())],
+                  *([name, *(cell(*results.rows("least-memory", method=name, model=model)) for model in MODELS)]
+                    for name in METHODS)])
 
 
 def least_memory_options(_: Results) -> str:

@@ -2,7 +2,6 @@
 """Measures the figures of the READMEs and of the manual, and writes their tables.
 
     bench/figures.py [--cairn PROGRAM] [--folder FOLDER] [BENCHMARK...]
-    bench/figures.py [--cairn PROGRAM] --again MODEL METHOD
     bench/figures.py --tables | --check
 
 The line below each table names its benchmark. Without a name all run in turn, for up to three hours. They need an idle
@@ -10,7 +9,6 @@ machine with two cores or more. The checkout must have no changes, because every
 Results collect in FOLDER (build/figures), so an interrupted run continues. They replace those in bench/results only
 when all are there.
 
---again measures only one entry of the table of least memory, and stores it with its own commit.
 --tables only writes the tables from bench/results, and --check fails if that would change a page.
 """
 import argparse
@@ -28,7 +26,6 @@ from typing import NamedTuple
 
 import commands
 import figure_tables
-import least_memory
 import public
 
 RESULTS = public.ROOT / "bench/results"
@@ -140,36 +137,18 @@ def measure(cairn: Path, folder: Path, names: list[str]) -> None:
         (RESULTS / file.name).write_text(text, encoding="utf-8")
 
 
-def measure_again(cairn: Path, model: str, method: str) -> None:
-    """Replaces a row of least-memory.tsv, and adds a comment with its conditions."""
-    methods = {name.strip("`"): name for name in least_memory.METHODS}
-    if model not in least_memory.MODELS or method not in methods:
-        sys.exit(f"error: the models are {', '.join(least_memory.MODELS)}; the methods are {', '.join(methods)}")
-    key, head = f"{model}\t{methods[method]}\t", conditions()
-    with tempfile.TemporaryDirectory() as folder:
-        row = least_memory.Bench(cairn, Path(folder)).line((model, methods[method]))
-    file = RESULTS / "least-memory.tsv"
-    lines = [row if line.startswith(key) else line for line in file.read_text(encoding="utf-8").splitlines()
-             if not line.startswith(figure_tables.AGAIN + key)]
-    lines.insert(1, f"{figure_tables.AGAIN}{key}{datetime.date.today()}; {head}")
-    file.write_text("\n".join(lines) + "\n", encoding="utf-8")
-
-
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--cairn", type=Path, default="build/cairn")
     parser.add_argument("--folder", type=Path, default="build/figures")
     mode = parser.add_mutually_exclusive_group()
-    mode.add_argument("--again", nargs=2, metavar=("MODEL", "METHOD"))
     mode.add_argument("--tables", action="store_true")
     mode.add_argument("--check", action="store_true")
     parser.add_argument("names", nargs="*", metavar="BENCHMARK", help=", ".join(BENCHMARKS))
     args = parser.parse_args()
     if unknown := [name for name in args.names if name not in BENCHMARKS]:
         parser.error(f"there is no benchmark {unknown[0]}; choose from {', '.join(BENCHMARKS)}")
-    if args.again:
-        measure_again(args.cairn.resolve(), *args.again)
-    elif not args.tables and not args.check:
+    if not args.tables and not args.check:
         measure(args.cairn.resolve(), args.folder.resolve(), args.names or list(BENCHMARKS))
     results = figure_tables.Results(RESULTS)
     filled = {page: figure_tables.fill(page.read_text(encoding="utf-8"), results) for page in PAGES}

@@ -3,11 +3,10 @@
 
     bench/least_memory.py [--cairn PROGRAM] [--jobs N] [--tsv FILE] [--folder FOLDER] [MODEL...]
 
-It takes over two hours of CPU time. With --folder, the runs of a program are kept there, so that an interrupted
-benchmark continues.
+The search for each limit begins at the stored result, and all take over an hour of CPU time. With --folder, the runs
+of a program are kept there, so that an interrupted benchmark continues.
 """
 import argparse
-import bisect
 import hashlib
 import json
 import os
@@ -20,8 +19,8 @@ from typing import NamedTuple
 
 import public
 
+STORED = public.ROOT / "bench/results/least-memory.tsv"
 BUDGETS = [12, 16, 24, 32, 48, 64, 96, 128, 192, 256, 384]  # MiB
-FIXED_MIB = 8  # about what the program and a model take
 SECONDS, VISITS_PER_STATE = 150, 3  # limits of one run
 COVERAGE = 0.99  # at which a lossy search counts as finished
 
@@ -121,30 +120,27 @@ class Bench(NamedTuple):
             file.write_text(json.dumps(run_once(self.cairn, model, options, BUDGETS[step])), encoding="utf-8")
         return Run(*json.loads(file.read_text(encoding="utf-8")))
 
-    def first_to_finish(self, model: Model, options: str) -> Run:
-        """Raises the budget by what the states so far suggest, but cautiously. Returns the last run."""
-        step = 0
-        while (run := self.run(model, options, step)).end == "memory" and step + 1 < len(BUDGETS):
-            needed = FIXED_MIB + (run.mib - FIXED_MIB) * model.states / max(run.reached, 1)
-            most = step + (2 if "--forget" in options else 4)
-            step = max(step + 1, min(bisect.bisect(BUDGETS, needed) - 1, most))
+    def attempt(self, model: Model, choices: list[str], step: int) -> Run:
+        """The run of the first choice that finishes, or else of the last."""
+        for options in choices:
+            if (run := self.run(model, options, step)).end == "finished":
+                break
         return run
 
-    def least(self, model: Model, choices: list[str]) -> Run:
+    def least(self, model: Model, choices: list[str], step: int) -> Run:
         """A run that has finished, where no choice does with the next smaller budget; or else a failed one."""
-        best = self.first_to_finish(model, choices[0])
-        for options in choices:
-            if best.end != "finished":
-                best = self.first_to_finish(model, options)
-            while best.end == "finished" and best.mib > BUDGETS[0]:
-                smaller = self.run(model, options, BUDGETS.index(best.mib) - 1)
-                if smaller.end != "finished":
-                    break
-                best = smaller
+        while (best := self.attempt(model, choices, step)).end != "finished":
+            if step + 1 == len(BUDGETS):
+                return best
+            step += 1
+        while step > 0 and (smaller := self.attempt(model, choices, step - 1)).end == "finished":
+            best, step = smaller, step - 1
         return best
 
     def line(self, cell: tuple[str, str]) -> str:
-        text = "\t".join(map(str, [*cell, *self.least(MODELS[cell[0]], METHODS[cell[1]])]))
+        stored = (BUDGETS.index(int(row["mib"])) for row in public.rows_of(STORED)
+                  if (row["model"], row["method"]) == cell)
+        text = "\t".join(map(str, [*cell, *self.least(MODELS[cell[0]], METHODS[cell[1]], next(stored, 0))]))
         print(text, flush=True)
         return text
 
