@@ -196,10 +196,9 @@ static void print_head(const struct group *g, const struct steps *steps, int ind
 static void print_group(const struct ts_waiters *all, const struct group *g,
                         const struct steps *steps, int indent) {
   const struct ts_waiter *w = g->first;
-  const struct ts_blocked *only =
-      w->n_blocked > 0 && w->n_more == 0 && count_sharing(w, w->blocked) == w->n_blocked
-          ? w->blocked
-          : NULL;
+  const struct ts_blocked *options = w->blocked;
+  const bool has_one_sentence =
+      w->n_blocked > 0 && w->n_more == 0 && count_sharing(w, options) == w->n_blocked;
   FILE *out = steps->out;
   if (*w->process == '\0') {
     print_options(w, steps, indent);
@@ -209,14 +208,15 @@ static void print_group(const struct ts_waiters *all, const struct group *g,
   if (w->n_blocked == 0 && !w->has_ended)
     fputs(": no statement there can ever be executed", out);
   for (uint32_t i = 0;
-       only != NULL && !w->has_ended && w->n_blocked <= MAX_NAMED && i < w->n_blocked; i++)
-    if (*only[i].statement != '\0' && !only[i].is_guard)
-      fprintf(out, " %s %s", i == 0 || only[i - 1].is_guard ? "for" : "or", only[i].statement);
-  if (only != NULL && !w->has_ended && *only->sentence != '\0')
-    fprintf(out, ": %s", only->sentence);
+       has_one_sentence && !w->has_ended && w->n_blocked <= MAX_NAMED && i < w->n_blocked; i++)
+    if (*options[i].statement != '\0' && !options[i].is_guard)
+      fprintf(out, " %s %s", i == 0 || options[i - 1].is_guard ? "for" : "or",
+              options[i].statement);
+  if (has_one_sentence && !w->has_ended && *options->sentence != '\0')
+    fprintf(out, ": %s", options->sentence);
   fputc('\n', out);
-  if (only != NULL)
-    steps_print_calls(only->call, indent + 2, out);
+  if (has_one_sentence)
+    steps_print_calls(options->call, indent + 2, out);
   else
     print_options(w, steps, indent + 2);
   if (!g->differs)
