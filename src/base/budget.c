@@ -24,6 +24,9 @@
 #define BUDGET_NOMINAL_EXTRA (UINT64_C(3400) << 10)
 #define BUDGET_NOMINAL_MIN   (UINT64_C(6) << 20)
 
+/* At the limit, the C library may keep one part in this many of it as freed blocks. */
+#define BUDGET_KEPT_SHARE 128
+
 /* The purpose under which a budget counts its views while they are apart. */
 #define BUDGET_APART BUDGET_PURPOSES
 
@@ -35,7 +38,8 @@ struct budget {
   size_t page;
   _Atomic uint64_t all;
   _Atomic uint64_t used[BUDGET_PURPOSES + 1];
-  _Atomic uint64_t fail; /* the n-th request from now fails; 0 for never */
+  _Atomic uint64_t freed; /* of the outermost budget: blocks freed since it last trimmed */
+  _Atomic uint64_t fail;  /* the n-th request from now fails; 0 for never */
   bool fails_once;
 };
 
@@ -218,6 +222,20 @@ static void refund(struct budget *budget, const struct budget *end, unsigned pur
   }
 }
 
+static struct budget *outermost(struct budget *budget) {
+  return budget->whole == NULL ? budget : outermost(budget->whole);
+}
+
+/* The C library keeps freed blocks in memory, where no mapping can use their space. This
+ * returns them before they can take the process over its limit. */
+static void trim_near_limit(struct budget *whole) {
+  const uint64_t freed = atomic_load_explicit(&whole->freed, memory_order_relaxed);
+  if (freed > whole->limit / BUDGET_KEPT_SHARE && freed > budget_left(whole)) {
+    atomic_store_explicit(&whole->freed, 0, memory_order_relaxed);
+    budget_trim();
+  }
+}
+
 /* Charges bytes to a budget and to those that it is a part of, or to none. */
 bool budget_claim(struct budget *budget, enum budget_purpose purpose, uint64_t bytes) {
   unsigned counted = purpose;
@@ -228,6 +246,7 @@ bool budget_claim(struct budget *budget, enum budget_purpose purpose, uint64_t b
     }
     counted = purpose_in_whole(at, counted);
   }
+  trim_near_limit(outermost(budget));
   return true;
 }
 
@@ -269,6 +288,7 @@ void budget_free(struct budget *budget, enum budget_purpose purpose, void *block
   if (block == NULL)
     return;
   free(block);
+  atomic_fetch_add_explicit(&outermost(budget)->freed, bytes, memory_order_relaxed);
   budget_return(budget, purpose, bytes);
 }
 

@@ -838,11 +838,35 @@ static void test_budget_trim(void **state) {
   }
 }
 
+/* The last block lies above the others, so the C library does not return them by itself. */
+static void test_budget_returns_freed_blocks(void **state) {
+  (void)state;
+  enum { BLOCKS = 2048, BYTES = 8192 };
+  static void *block[BLOCKS];
+  struct budget *whole = budget_open(machine_own_memory() + 32 * MIB);
+  struct budget *share = budget_share(whole, UINT64_MAX);
+  for (int i = 0; i < BLOCKS; i++)
+    block[i] = memset(budget_alloc(share, BUDGET_STORE, BYTES), 1, BYTES);
+  for (int i = 0; i < BLOCKS - 1; i++)
+    budget_free(share, BUDGET_STORE, block[i], BYTES);
+  void *region = budget_map(whole, BUDGET_OPEN, 24 * MIB, false);
+  assert_non_null(region);
+  memset(region, 1, 24 * MIB);
+#if defined(__GLIBC__) && !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
+  assert_true(machine_own_memory() <= budget_limit(whole));
+#endif
+  budget_unmap(whole, BUDGET_OPEN, region, 24 * MIB);
+  budget_free(share, BUDGET_STORE, block[BLOCKS - 1], BYTES);
+  budget_close(share);
+  budget_close(whole);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void) {
   const struct CMUnitTest tests[] = {
       TEST(test_budget_trim),
+      TEST(test_budget_returns_freed_blocks),
       TEST(test_budget_counts),
       TEST(test_budget_limit),
       TEST(test_budget_injection),
