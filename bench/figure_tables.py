@@ -327,7 +327,7 @@ def with_caption(name: str, results: Results) -> str:
     for head in results.heads_read:
         by_commit.setdefault(head.split("; ")[1], []).append(head.partition(":")[0])
     captions = [f"`make figures ONLY={','.join(names)}` at {commit}" for commit, names in by_commit.items()]
-    return f"{text}\n\nMeasured by {', and '.join(captions)}." if captions else text
+    return f"{text}\n\nMeasured by {'; '.join(captions)}." if captions else text
 
 
 def fill(page: str, results: Results) -> str:
