@@ -71,6 +71,7 @@ def check_each_crash_is_an_error_with_a_way(t):
             assert says in done.stdout, (name, compiler, done.stdout)
 
 
+@large
 def check_memory_of_c(t):
     """What is no mistake: memory that the library gave, none, and the four functions through pointers."""
     t.file("m.pml", """c_decl { \\#include <string.h>
@@ -177,6 +178,7 @@ def check_trails_of_unmatched_memory_replay(t):
     t.run("trail", "m.pml", "m-2.trail", "--allow-c")
 
 
+@large
 def check_a_variable_may_have_the_name_of_a_function(t):
     t.file("m.pml", "c_decl { int log, read[9], time; }\nbyte x;\n"
                     'c_track "&log" "sizeof log" c_track "read" "sizeof read" c_track "&time" "sizeof time"\n'
@@ -290,6 +292,7 @@ active proctype A() {{
 """
 
 
+@large
 def check_a_pointer_reaches_its_variable(t):
     t.file("at.h", "#define AT(e) &e\n")
     for way in ADDRESSES:
@@ -350,6 +353,7 @@ def hidden_model(declarations, code, value):
             f"active proctype P() {{ atomic {{ c_code {{ {code} }}; assert({name} != {value}) }} }}\n")
 
 
+@large
 def check_c_may_reuse_the_name_of_a_hidden_global(t):
     for ways, value in (SAME_NAME, 5), (OWN_NAME, 0):
         for way in ways:
@@ -361,6 +365,7 @@ def check_c_may_reuse_the_name_of_a_hidden_global(t):
     t.check("m.pml", "--allow-c")
 
 
+@large
 def check_names_that_c_reserves(t):
     t.file("m.pml", """typedef union { byte signed, errno };
 union struct; byte EOF, unix, isspace;
@@ -384,6 +389,7 @@ active proctype Q() { timeout; c_code { fprintf(stderr, "fired %d\\n", fired); }
     assert re.findall(r"fired (\d+)", done.stderr)[-1] == str(3 * 30 * 31 * 31), done.stderr
 
 
+@large
 def check_unmatched_memory_gets_a_probe(t):
     """Its error is an answer, but its end is not: in the second model only breadth-first search keeps n == 1."""
     tracked = 'c_decl { int n; }\nc_track "&n" "sizeof(int)" "UnMatched"\n'
@@ -417,6 +423,7 @@ def check_a_lone_quote_hides_no_code(t):
     t.check("m.pml", "--allow-c")
 
 
+@large
 def check_initial_values_of_an_instance(t):
     model = 'int g;\nc_state "int k" "Local P" "%s"\n%s proctype P() { assert(c_expr { PP->k != 2 }) }\n'
     for starter in ("active", "init { run P() }"):
@@ -451,6 +458,7 @@ def holds_and_fails(t, text, condition, *options):
     t.run("trail", "m.pml", "m.trail", "--allow-c", "--compiler", "tcc")
 
 
+@large
 def check_initial_processes_start_once(t):
     """What their initial values do to untracked memory and the heap is part of the initial state."""
     t.environment["ASAN_OPTIONS"] = "detect_leaks=0"  # the model frees nothing
@@ -493,6 +501,7 @@ MEMBERS = ["unsigned a : 3, b", "unsigned b, a : 3", "unsigned a : 3, : 2, b : W
            "PAIR(a, b)", "BOTH", "int a __attribute__((aligned(16))), b", "union { int a; char c; }; short b"]
 
 
+@large
 def check_every_member_of_a_c_state_is_stored(t):
     macros = "c_decl {\n\\#define WIDTH 2\n\\#define PAIR(x, y) int x, y\n\\#define BOTH int a, b\n}\n"
     for i, members in enumerate(MEMBERS):
@@ -513,6 +522,7 @@ HEADERS = ["int h;\n" + GET, "extern int h;\n" + GET, "int h = 3;\n" + GET, "typ
            '#define NAME "inner.h"\n#include NAME\n', "#include <inner.h>\n", "int h;\nchar other;\n" + GET]
 
 
+@large
 def check_a_hidden_global_is_one_variable(t):
     (t.folder / "headers").mkdir()
     t.file("headers/inner.h", HEADERS[0])
@@ -575,6 +585,7 @@ RESUMED = [
 ]
 
 
+@large
 def check_a_resumed_search_has_the_memory_of_its_c(t):
     t.environment["ASAN_OPTIONS"] = "detect_leaks=0"  # the models free nothing
     for declarations, step, condition, is_held in RESUMED:

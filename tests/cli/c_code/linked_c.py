@@ -91,6 +91,7 @@ def check_a_compiled_model_keeps_its_names_and_cannot_exit(t):
     assert ENDED in said and "after 6 steps" in said, said
 
 
+@large
 def check_exit_in_a_library_is_a_model_error(t):
     t.file("m.pml", THIRD_CALL)
     link = library(t, ending_in_third_call("exit(0)"))
@@ -227,6 +228,7 @@ int sum(void) {
 }"""))
 
 
+@large
 def check_a_changed_header_is_noticed_however_it_is_included(t):
     for line in ('#include /* a\n b */ "last.h"', '# /**/ include "last.h"', '#inc\\\nlude \\\n"la\\\nst.h"',
                  '%:include <last.h>', '#import "last.h"', 'char c = \'"\'; /* a */\n#include /**/ "last.h"',

@@ -55,6 +55,7 @@ def check_an_initial_value_may_fill_a_table(t):
     changes(t, "c_track", text=text % "init { c_code { fill(); } }")  # P may read the table before that
 
 
+@large
 def check_thread_local_variables_of_linked_code(t):
     t.need("cc")
     link = ["--link", t.file("part.c", RETRIES)]

@@ -71,6 +71,7 @@ def try_rows(t, is_wanted, ways):
             assert states(t, *words, *UNREDUCED, *way) == int(count), (words, way)
 
 
+@large
 def check_small_protocols(t):
     try_rows(t, lambda name, count: name != "raft.pml" and count <= 10209, [[]])
 
@@ -143,6 +144,7 @@ def check_each_does_not_wait_for_other_options(t):
         assert "assertion: !x" in done.stdout and "else" not in done.stderr, (body, done)
 
 
+@large
 def check_an_instance_begins_with_its_own_copy(t):
     wait = "each (q : 0 .. %s where q != _pid) { c[q]?1 }"
     for body in [f"end: {wait % 1}", f"end: atomic {{ {wait % 1} }}",
@@ -223,6 +225,7 @@ def check_spin_refuses_the_forms(t):
         assert ("Error" in done.stdout) == (text in EACH_FORM), (text, done.stdout)
 
 
+@large
 def check_the_size_is_limited(t):
     for text, word in [("assert(forall (i : 0 .. 2000000000) { x != i })", "forall"),
                        ("each (i : 0 .. 999, j : 0 .. 999) { x = i + j }", "each")]:

@@ -189,6 +189,7 @@ def check_alternatives_before_a_back_reference_are_refused(t):
     t.run(*words, r"(?:)^(ab|a)\1? ?")
 
 
+@large
 def check_anchors_see_the_text_before_a_later_match(t):
     t.need("sed")
     lines = ["123 45-6", "aab ab ba", "x1 22y _3", "a-b--a a"]
@@ -204,6 +205,7 @@ def check_anchors_see_the_text_before_a_later_match(t):
     t.error("conform", "m.pml", t.file("a.log", "ab1 c\n"), "--split", r"\b[0-9]*", says="has no key")
 
 
+@large
 def check_a_match_in_a_long_line_depends_on_all_of_it(t):
     """Later matches are first sought in the next 1,024 bytes. Python's expressions mean the same here."""
     model = one(r'printf("-\n")')
@@ -262,6 +264,7 @@ def check_only_by_a_level_that_the_model_prints(t):
     assert found == ["mismatch:1", "conforms"], found
 
 
+@large
 def check_a_level_from_a_value_counts_like_one_in_a_format(t):
     logs = ["INFO opened\n", "INFO closed\n", "INFO opened\nINFO closed\n"]
     cases = {r"opened\n{INFO} closed\n": ["mismatch:1", "conforms", "mismatch:1"],
@@ -338,6 +341,7 @@ def check_a_level_from_any_values(t):
         assert found == ("mismatch", 1), (prints, found)
 
 
+@large
 def check_a_pattern_may_need_less_than_it_spells(t):
     patterns = ["WARN|INFO", "^(WARN|INFO)", "^IN(?:X|FO)", "^IN(X|)FO", "INX?FO", "INX*FO", "INX{0,2}FO", "IN{1}FO",
                 "IN(XY)?FO", "I.FO", "I[NX]FO", r"I\wFO", r"\bINFO\b", "^^INFO", "^(^INFO)", "(?i)info",

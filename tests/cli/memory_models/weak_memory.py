@@ -121,6 +121,7 @@ def check_a_buffer_that_fills_is_never_a_proof(t):
             t.check("m.pml", *TSO, "--buffer", "2", "--full-buffer", full, "--engine", engine, status=3)
 
 
+@large
 def check_a_full_buffer_hides_no_state_from_a_claim(t):
     """Each claim holds in every run, but fails if two stores arrive in one step."""
     for models, body, claim in (

@@ -84,6 +84,7 @@ def check_a_sequential_leader_continues_its_turns(t):
     assert "turns" in activities(answer) and answer["totals"]["states"] < 1.45 * alone, (answer["totals"], alone)
 
 
+@large
 def check_explicit_results_repeat(t):
     t.file("m.pml", GRID + FORMULAS + "ltl wrong { [] (x != 140 || y != 70) }\nltl late { <> [] (x < 149) }\n")
     for cores in 2, 3, 16:

@@ -54,6 +54,7 @@ def without_figures(lines):
     return text + "\n"
 
 
+@large
 def check_the_stored_screens(t):
     copy_models(t)
     files, differences = sorted((Path(t.source) / "tests" / "screens").glob("*.txt")), []

@@ -122,6 +122,7 @@ def check_a_short_counter_becomes_exact_after_an_error(t):
     assert forced(t, "", CLOCK + even)["abstraction"]["counters"] == ["t"]
 
 
+@large
 def check_long_queues(t):
     answer = forced(t, "", QUEUES)
     assert answer["abstraction"]["buffers"] == ["c", "d"] and answer["sets"]["work"] < 3e6, answer["sets"]
@@ -142,6 +143,7 @@ def check_a_spurious_error_is_left_to_the_exact_search(t):
     assert answer["abstraction"] is None and answer["sets"]["coarse_runs"] > 0, answer["sets"]
 
 
+@large
 def check_a_condition_that_is_never_true(t):
     answer = t.check(t.file("m.pml", CLOCK), *SETS, "--ltl", "[] (t < 0 -> t == -1)")
     assert answer["verdict"] == "verified" and len(answer["vacuity"]["findings"]) == 1, answer

@@ -172,6 +172,7 @@ def check_a_guess_protects_an_index(t):
     assert "now" in forced(t, "hide", text, "--no-deadlock")["abstraction"]["hidden"]
 
 
+@large
 def check_errors_that_depend_on_hidden_data(t):
     for statement in ("a[now] = 1", "a[due - now + 1] = 1", "k = 1 / (now - 7)", "assert(due != 11)",
                       "assert(now % 8 != 6)", "k = now + 250; assert(k != 3)", "assert(due - now != -5)",
@@ -288,6 +289,7 @@ def check_a_lasso_closes_on_the_real_values(t):
     assert answer["sets"]["zeroed"] == 3 and answer["cycle"]["length"] % 3 == 0, (answer["sets"], answer["cycle"])
 
 
+@large
 def check_a_checkpoint_keeps_the_rules(t):
     mixers = """byte a[4];
     active [4] proctype Mix() {

@@ -18,6 +18,7 @@ def check_an_audit_does_not_list_all_events(t):
     assert answer["sets"]["work"] < 1e6 and answer["audit"]["sampled"] > 0, answer["sets"]
 
 
+@large
 def check_a_counterexample_does_not_list_all_events(t):
     for words in (["--invariant", "!(coin[28] && coin[29])"], ["--invariant", f"!({FAR})", "--plan", "none"],
                   ["--ltl", f"[] ({FAR} -> <> !ready)", "--fairness", "weak"]):
@@ -26,6 +27,7 @@ def check_a_counterexample_does_not_list_all_events(t):
         assert t.run("trail", COINS, "c.trail").stdout.startswith("violated: ")
 
 
+@large
 def check_a_fault_in_one_of_many_events(t):
     toss = "for (i : 0 .. 14) { if :: coin[%s] = 0 :: coin[%s] = 1 fi }"
     first, rest = toss % ("i", "i"), toss % ("15 + i", "15 + i")

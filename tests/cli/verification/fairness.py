@@ -105,6 +105,7 @@ active proctype R() { end: do :: %s c?_ -> done = true :: c?_ od }
         verdicts(t, fair % (send, "unfair") + FINISHES, 1)
 
 
+@large
 def check_an_answer_within_the_same_step_enables_nothing(t):
     text = """bool done; chan ask = [0] of { bit }, answer = [0] of { bit };
 active %s proctype client() { end: do :: %s od }

@@ -5,7 +5,7 @@ import json
 import random
 import sys
 
-from harness import huge, main
+from harness import huge, large, main
 
 FORBID = ["--property", "no-overflow"]
 WITHDRAWALS = """byte balance = 1, limit;
@@ -189,6 +189,7 @@ def compare(t, seeds):
     assert len(seeds) // 5 <= found <= len(seeds) * 4 // 5, found
 
 
+@large
 def check_generated_models(t):
     compare(t, range(10))
 

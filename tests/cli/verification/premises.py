@@ -48,6 +48,7 @@ def verdicts(answer):
     return {claim["name"]: claim["verdict"] for claim in answer["claims"]}
 
 
+@large
 def check_the_product_grows_with_the_model_alone(t):
     for n in 2, 6, 8, 32, 100:
         assert t.check(ring(t, n), "--claim", "round", "--plan", "none")["states"]["stored"] == 4 * n - 1
@@ -84,6 +85,7 @@ def check_a_trail_that_breaks_a_premise_is_refused(t):
     t.error("trail", "m.pml", "m.trail", says="is not a trail of m.pml")
 
 
+@large
 def check_every_language_takes_premises(t):
     t.file("m.dve", RING_IN_DVE.format(n=40))
     t.file("m.pnml", NET)

@@ -4,7 +4,7 @@
 import random
 import sys
 
-from harness import ROUND, huge, main, on_wide_terminal
+from harness import ROUND, huge, large, main, on_wide_terminal
 
 LOCK = """mtype = { idle, waiting, inside, lost };
 mtype at[2] = idle; bool busy; byte rounds;
@@ -181,6 +181,7 @@ def compare(t, seeds):
             assert values(t.check(*common, *asks, *way, "--plan-after", "1")) == expected, (text, asked, way)
 
 
+@large
 def check_generated_models(t):
     compare(t, range(6))
 

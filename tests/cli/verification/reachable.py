@@ -4,7 +4,7 @@
 import json
 import sys
 
-from harness import ROUND, main
+from harness import ROUND, large, main
 
 GRID = """byte a, b, c;
 active proctype A() { end: do :: a < 15 -> a++ :: b > 3 -> a = 0 od }
@@ -50,6 +50,7 @@ def check_an_incomplete_search_proves_only_a_witness(t):
         assert answer["claims"][2]["guarantee"] == "exact"
 
 
+@large
 def check_it_shares_the_search(t):
     for options in ([], ["--threads", "2"]):
         answer = t.check(t.file("m.pml", GRID), "--plan-after", "50", "--reachable", "a + b + c == 45",
@@ -80,6 +81,7 @@ def check_a_model_error_is_no_witness(t):
     t.error("check", "m.pml", "--reachable", "d == 1", says="--reachable:1:1")
 
 
+@large
 def check_other_languages(t):
     net = f"{t.source}/models/philosophers.pnml"
     has_nets = t.run("info", net, status=None).returncode == 0

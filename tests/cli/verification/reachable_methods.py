@@ -9,7 +9,7 @@ import json
 import re
 import sys
 
-from harness import huge, main
+from harness import huge, large, main
 
 # Each model has no error, and comes with a goal that holds in few states and one that holds in none.
 STAIRS = ("m.pml", "byte a, b, c;\nactive proctype A() { a++; a++; a++ }\nactive proctype B() { b++; b++; b++ }\n"
@@ -86,6 +86,7 @@ def compare_all(t, models, combinations, least):
     return accepted
 
 
+@large
 def check_each_method(t):
     values = [value for dimension in dimensions(t) for value in dimension]
     accepted = compare_all(t, [STAIRS, RINGS], zip(values), 1)

@@ -85,6 +85,7 @@ def check_endless_choices_are_left_to_the_explicit_engine(t):
     decide(t, text % 2, None)
 
 
+@large
 def check_parts_of_variables(t):
     for change, formula, steps in [
             ("m[1][2] = 1", "unchanged(m)", 1), ("m[1][2] = 1", "unchanged(m[0])", None),
@@ -222,6 +223,7 @@ def check_safety_keeps_its_symmetry(t):
     t.run("check", t.file("m.pml", LOCK % "level[3] >= old(level[3])"), "--reduce", "auto", status=1)
 
 
+@large
 def check_riders(t):
     assert "2 claims shared a search" in t.run("check", t.file("m.pml", WIDE % 59), "--engine", "explicit").stdout
     error = t.check(t.file("m.pml", WIDE % 58), "--engine", "explicit", status=1)["error"]
