@@ -76,6 +76,8 @@ static struct attempt *summarise(struct driver *d) {
   if (d->summary.shown == NULL)
     return NULL;
   d->result.outcome = d->outcome = &d->summary.shown->outcome;
+  d->outcome->implies_labels = d->plan.config->properties.implies_labels &&
+                               (d->loaded.language->supports & LANGUAGE_SPIN);
   d->result.property = d->summary.answer;
   d->result.n_properties = d->summary.n_answers;
   d->result.passes_within_bound = passes_within_bound(d);

@@ -115,6 +115,10 @@ struct ir_model {
   struct ir_embedded *embedded; /* NULL: no embedded C */
   struct ir_claims claims;
   struct ir_dead_labels dead_labels;
+  struct {
+    struct span *at;
+    uint32_t n, capacity;
+  } empty_ranges; /* those of the quantifiers in assertions that never have a value */
   struct ir_names unselected; /* claims in the text that were not loaded */
   uint32_t claim_start;       /* see ts_notes */
   unsigned revised;           /* enum ir_revision: those that would change this model */

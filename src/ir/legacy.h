@@ -19,7 +19,9 @@ enum ir_revision {
   IR_REVISION_4 = 8,
   IR_REVISION_5 = 16, /* concerns weak memory */
   IR_REVISION_6 = 32,
-  IR_REVISION_7 = 64, /* accept labels are checked by default; concerns only checkpoints */
+  IR_REVISION_7 = 64,  /* accept labels are checked by default; concerns only checkpoints */
+  IR_REVISION_8 = 128, /* likewise progress labels, and more that a proof had skipped */
+  IR_CHECKPOINT_REVISIONS = IR_REVISION_7 | IR_REVISION_8,
   /* Those that the hash of a trail can turn off. Any later one always applies. */
   IR_SWITCHED_REVISIONS =
       IR_REVISION_2 | IR_REVISION_3 | IR_REVISION_4 | IR_REVISION_5 | IR_REVISION_6

@@ -36,9 +36,9 @@ void comparison_warn_constant(struct diag *diag, const struct comparison *c) {
             "or test the value before");
 }
 
-void comparison_warn_chain(struct diag *diag, struct span span, const char *conjunction) {
-  diag_warning(
-      diag, span,
-      "comparisons do not chain: the second one compares the result of the first, 0 or 1");
+void comparison_report_chain(struct diag *diag, bool is_tolerant, struct span span,
+                             const char *conjunction) {
+  diag_add(diag, diag_refusal(is_tolerant), span,
+           "comparisons do not chain: the second one compares the result of the first, 0 or 1");
   diag_hint(diag, "for a <= x <= b, write a <= x %s x <= b", conjunction);
 }

@@ -1,4 +1,4 @@
-/* comparisons.h - warnings of comparisons that do not test what they seem to, for any language
+/* comparisons.h - messages on comparisons that do not test what they seem to, for any language
  * with the operators of C. */
 #ifndef CAIRN_LANG_COMPARISONS_H
 #define CAIRN_LANG_COMPARISONS_H
@@ -21,7 +21,8 @@ struct comparison {
 bool comparison_is_constant(const struct comparison *);
 void comparison_warn_constant(struct diag *, const struct comparison *);
 
-/* Warns of a chain such as a <= x <= b. `conjunction` is the language's operator. */
-void comparison_warn_chain(struct diag *, struct span, const char *conjunction);
+/* Reports a chain such as a <= x <= b. `conjunction` is the language's operator. */
+void comparison_report_chain(struct diag *, bool is_tolerant, struct span,
+                             const char *conjunction);
 
 #endif

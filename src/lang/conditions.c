@@ -125,6 +125,10 @@ static struct walk walk_formula(struct arena *arena, const struct ltl_node *form
   return w;
 }
 
+static bool is_untestable(const struct ltl_node *f) {
+  return f != NULL && (f->is_untestable || is_untestable(f->a) || is_untestable(f->b));
+}
+
 static const char *finding_of(struct arena *arena, const struct condition *c) {
   const char *text = source_bare(arena, condition_text(arena, c->node));
   if (c->is_premise)
@@ -302,12 +306,18 @@ void conditions_add(struct arena *arena, const struct claim *claim, uint32_t sub
   const struct walk w = walk_formula(arena, claim->formula);
   for (uint32_t i = 0; i < w.found.n; i++) {
     const struct condition *c = &w.found.at[i];
+    if (is_untestable(c->node)) {
+      conditions_add_unknown(arena, subject, out);
+      continue;
+    }
     const struct claim_condition own = {finding_of(arena, c), subject, 0};
     condition_claim_add(arena, c->node, c->value, condition_claim_begin(arena, claim, own),
                         out);
   }
   if (count_assumed(claim) > 0)
     add_fair_runs(arena, claim, subject, out);
+  if (count_assumed(claim) > 0 && claim->whole->n_atoms > LTL_ATOMS)
+    conditions_add_unknown(arena, subject, out); /* claim->formula may lack the premises */
 }
 
 /* DVE's `assert s: c` is the property `P.s imply c`. One whose c is false states that s is
@@ -337,10 +347,11 @@ bool conditions_exist(struct arena *arena, const struct claim *claim) {
              : has_premise(claim);
 }
 
-void conditions_add_unknown(struct arena *arena, struct language_claims *out) {
+void conditions_add_unknown(struct arena *arena, uint32_t subject,
+                            struct language_claims *out) {
   const struct ltl_node *never = ltl_node_make(arena, LTL_FALSE, NULL, NULL, (struct span){0});
   struct claim claim = condition_claim_begin(arena, &(struct claim){0},
-                                             (struct claim_condition){NULL, TS_NONE, 0});
+                                             (struct claim_condition){NULL, subject, 0});
   claim.name = "unknown";
   claim.description = "unknown";
   condition_claim_add(arena, never, true, claim, out);

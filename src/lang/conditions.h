@@ -39,9 +39,8 @@ struct conditions_window conditions_window(const struct ir_expr *);
 bool conditions_add_values(const struct language *, struct ir_model *, struct diag *,
                            const char *text, uint32_t subject, struct language_claims *out);
 
-/* Appends a claim without a finding, which stands for the conditions of an invariant that is no
- * formula. */
-void conditions_add_unknown(struct arena *, struct language_claims *out);
+/* Appends a claim without a finding, which stands for conditions that cannot be tested. */
+void conditions_add_unknown(struct arena *, uint32_t subject, struct language_claims *out);
 /* An invariant as a formula: `and`, `or`, `not` and `imply` become symbols. */
 const struct source *conditions_source(struct arena *, const char *invariant);
 

@@ -168,6 +168,7 @@ static bool add_formula(struct arena *arena, struct diag *diag, const struct sou
                                     .declares = atoms->is_tolerant ? NULL : declares,
                                     .varies = atoms->is_tolerant ? NULL : varies,
                                     .selects = selects,
+                                    .refuses_slips = !atoms->is_tolerant,
                                     .is_unlimited = true};
   const struct ltl_formula *f =
       ltl_parse(arena, diag, atoms->expanded != NULL ? atoms->expanded : source, &reader);
@@ -341,7 +342,7 @@ static void list_conditions(struct arena *arena, const struct language_options *
     const struct ltl_formula *f =
         ltl_parse(arena, diag_open(arena), conditions_source(arena, text), &reader);
     if (f == NULL)
-      conditions_add_unknown(arena, &out);
+      conditions_add_unknown(arena, TS_NONE, &out);
     else
       conditions_add(
           arena,

@@ -1,6 +1,6 @@
 lang_sources = []
 lang_sources += files('claim_alphabet.c', 'claim_stutter.c', 'comparisons.c', 'condition_claim.c', 'conditions.c',
-  'find_word.c', 'formula.c', 'goal_parts.c', 'lang.c', 'languages.c', 'mutation.c', 'mutation_impact.c')
+  'defines.c', 'find_word.c', 'formula.c', 'goal_parts.c', 'lang.c', 'languages.c', 'mutation.c', 'mutation_impact.c')
 subdir('c')
 subdir('dve')
 subdir('ltl')

@@ -1,13 +1,14 @@
 /* starts.c - searches the setup of a model breadth-first, and tabulates its outcomes. See
  * starts.h.
  *
- * A run of the setup that never ends has no outcome. The first one that blocks or fails ends
- * the search, and its last state becomes the only start.
+ * The first run of the setup that blocks or fails ends the search, and its last state becomes
+ * the only start. So does a state from which no run ends. A loop that can be left is no error.
  */
 #include "native/starts.h"
 
 #include "native/native.h"
 
+#include "base/adjacency.h"
 #include "base/hash_table.h"
 #include "ir/model/variable_uses.h"
 #include "ts/events.h"
@@ -31,19 +32,28 @@ struct rows {
   struct hash_table index;
 };
 
-/* Adds a copy of the row, unless the set has it. */
-static void add_row(struct arena *arena, struct rows *rows, struct row row) {
+/* Adds a copy of the row, unless the set has it. Returns its number. */
+static uint32_t add_row(struct arena *arena, struct rows *rows, struct row row) {
   const uint64_t hash = XXH3_64bits(row.at, row.length);
   for (struct hash_probe p = hash_table_probe(&rows->index, hash); hash_table_next(&p);)
     if (rows->at[p.number].length == row.length &&
         memcmp(rows->at[p.number].at, row.at, row.length) == 0)
-      return;
+      return p.number;
   hash_table_add(arena, &rows->index, hash, rows->n);
   row.at = memcpy(arena_alloc(arena, row.length), row.at, row.length);
   *ARENA_PUSH(arena, rows) = row;
+  return rows->n - 1;
 }
 
 /* ---- the search ---- */
+
+/* The search records its arcs. Node 0 stands for all outcomes, and node i + 1 for state i. */
+enum { END_NODE = 0 };
+
+struct numbers {
+  uint32_t *at;
+  uint32_t n, capacity;
+};
 
 struct setup {
   struct ir_model *model;
@@ -52,7 +62,8 @@ struct setup {
   struct ts_batch batch, ahead; /* the events of `parent`, and of `state` */
   uint8_t *parent, *state;
   uint32_t n_steps;
-  struct rows states, outcomes; /* an outcome is a state without its hidden variables */
+  struct rows states, outcomes;     /* an outcome is a state without its hidden variables */
+  struct numbers first_arc, target; /* by node; by arc */
 };
 
 static void load(struct setup *s, struct row row) {
@@ -90,7 +101,9 @@ static void fail_with(struct setup *s, uint32_t length, uint32_t number) {
                     f->is_assertion ? "an assertion fails: " : "", f->message));
 }
 
-static void fail_blocked(struct setup *s, uint32_t length) {
+/* Fails at the statement that is next in this state. */
+static void fail_in(struct setup *s, struct row row, const char *message) {
+  load(s, row);
   const struct ir_process *p = s->model->starts.setup->active[0];
   const uint32_t at = (uint32_t)value_at(s, s->state,
                                          s->model->starts.setup->slot[0].instance->first_slot +
@@ -99,7 +112,7 @@ static void fail_blocked(struct setup *s, uint32_t length) {
   struct span span = p->span;
   for (uint32_t i = p->n_edges; i-- > 0;)
     span = p->edge[i].from == at ? p->edge[i].span : span;
-  fail(s, length, ir_position(span), "'initially' blocks");
+  fail(s, row.length, ir_position(span), message);
 }
 
 static bool has_ended(const struct setup *s) {
@@ -108,8 +121,9 @@ static bool has_ended(const struct setup *s) {
 }
 
 /* Follows the current state for as long as it has just one event. Stores the state at which
- * that ends, unless it is an outcome. A loop ends it too, after MAX_CHAIN steps. */
-static void follow(struct setup *s, uint32_t length) {
+ * that ends, unless it is an outcome. A loop ends it too, after MAX_CHAIN steps. Returns its
+ * node. */
+static uint32_t follow(struct setup *s, uint32_t length) {
   for (uint32_t i = 0; i < MAX_CHAIN && !has_ended(s); i++) {
     s->n_steps++;
     struct ts_events e = ts_events_of(s->ts, s->state, length, &s->ahead);
@@ -118,10 +132,10 @@ static void follow(struct setup *s, uint32_t length) {
     length = e.edge->length;
     load(s, (struct row){e.row, length});
   }
-  if (has_ended(s))
-    add_outcome(s, length);
-  else
-    add_row(s->arena, &s->states, (struct row){s->state, length});
+  if (!has_ended(s))
+    return 1 + add_row(s->arena, &s->states, (struct row){s->state, length});
+  add_outcome(s, length);
+  return END_NODE;
 }
 
 static void expand(struct setup *s, struct row row) {
@@ -133,11 +147,44 @@ static void expand(struct setup *s, struct row row) {
       fail_with(s, row.length, e.edge->fault);
       return;
     }
-    follow(s, e.edge->length);
+    const uint32_t node = follow(s, e.edge->length);
+    *ARENA_PUSH(s->arena, &s->target) = node;
   }
-  if (e.n_fired == 0) {
-    load(s, row);
-    fail_blocked(s, row.length);
+  *ARENA_PUSH(s->arena, &s->first_arc) = s->target.n;
+  if (e.n_fired == 0)
+    fail_in(s, row, "'initially' blocks");
+}
+
+/* The last state from which no run ends, or TS_NONE. All states have been expanded. */
+static uint32_t find_endless(const struct setup *s) {
+  const uint32_t n = s->states.n + 1;
+  assert(s->first_arc.n == n + 1);
+  uint32_t *first = ARENA_ARRAY(s->arena, n + 2, uint32_t);
+  uint32_t *source = ARENA_ARRAY(s->arena, s->target.n, uint32_t);
+  uint32_t *queue = ARENA_ARRAY(s->arena, n, uint32_t), n_queued = 0;
+  bool *may_end = ARENA_ARRAY(s->arena, n, bool);
+  adjacency_reverse(n, s->first_arc.at, s->target.at, n, first, source);
+  queue[n_queued++] = END_NODE;
+  for (uint32_t i = 0; i < n_queued; i++)
+    for (uint32_t k = first[queue[i]]; k < first[queue[i] + 1]; k++)
+      if (!may_end[source[k]]) {
+        may_end[source[k]] = true;
+        queue[n_queued++] = source[k];
+      }
+  for (uint32_t i = s->states.n; i-- > 0;)
+    if (!may_end[i + 1])
+      return i;
+  return TS_NONE;
+}
+
+static void check_ends(struct setup *s, bool drops_endless) {
+  const uint32_t endless = find_endless(s);
+  if (s->outcomes.n == 0) {
+    load(s, s->states.at[0]);
+    fail(s, s->states.at[0].length, ir_position(s->model->starts.setup->active[0]->span),
+         "'initially' never ends");
+  } else if (endless != TS_NONE && !drops_endless) {
+    fail_in(s, s->states.at[endless], "after one of its choices, 'initially' never ends");
   }
 }
 
@@ -150,12 +197,14 @@ static struct ts_batch new_batch(const struct setup *s, uint32_t capacity) {
 }
 
 /* False if there are too many steps or outcomes. */
-static bool search(struct setup *s) {
+static bool search(struct setup *s, bool drops_endless) {
   uint32_t fault;
   s->state = arena_alloc(s->arena, ts_stride(s->ts->shape) + 8u);
   s->parent = arena_alloc(s->arena, ts_stride(s->ts->shape) + 8u);
   s->batch = new_batch(s, BATCH);
   s->ahead = new_batch(s, 2);
+  for (uint32_t node = END_NODE; node <= END_NODE + 1; node++)
+    *ARENA_PUSH(s->arena, &s->first_arc) = 0;
   const uint32_t length = ts_code(s->ts)->initial(s->ts, 0, s->state);
   add_row(s->arena, &s->states, (struct row){s->state, length});
   if (ts_code(s->ts)->violated(s->ts, s->state, length, 0, &fault) < s->ts->shape->n_properties)
@@ -166,11 +215,8 @@ static bool search(struct setup *s) {
     if (s->n_steps > MAX_STEPS || s->outcomes.n > IR_MAX_STARTS)
       return false;
   }
-  if (s->outcomes.n == 0) {
-    load(s, s->states.at[0]);
-    fail(s, s->states.at[0].length, ir_position(s->model->starts.setup->active[0]->span),
-         "'initially' never ends");
-  }
+  if (s->model->starts.fault == NULL)
+    check_ends(s, drops_endless);
   return true;
 }
 
@@ -262,7 +308,7 @@ static void close_native(void *native) {
   native_close(native);
 }
 
-bool starts_find(struct ir_model *m, struct diag *diag) {
+bool starts_find(struct ir_model *m, bool drops_endless, struct diag *diag) {
   if (m->starts.setup == NULL)
     return true;
   const struct span span = m->starts.setup->active[0]->span;
@@ -278,7 +324,7 @@ bool starts_find(struct ir_model *m, struct diag *diag) {
   }
   struct setup s = {.model = m, .ts = native_ts(native), .arena = arena_open_nested(m->arena)};
   arena_at_close(s.arena, close_native, native);
-  const bool fits = search(&s);
+  const bool fits = search(&s, drops_endless);
   if (fits) {
     tabulate(&s);
   } else {

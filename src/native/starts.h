@@ -6,7 +6,7 @@
 #include "ir/ir.h"
 
 /* Searches the model's setup, if it has one, and fills model->starts. False after reporting
- * that it exceeds a limit. */
-bool starts_find(struct ir_model *, struct diag *);
+ * that it exceeds a limit. `drops_endless` is as in struct language_options. */
+bool starts_find(struct ir_model *, bool drops_endless, struct diag *);
 
 #endif

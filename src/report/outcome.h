@@ -134,10 +134,9 @@ struct outcome_vacuity {
   bool is_complete;  /* the verified properties have no further ones */
   bool lacks_memory; /* a lack of memory may be why it is not complete */
   bool fails;        /* --fail-vacuous */
-  bool is_cut;       /* `fails` is set, and time or memory ran out: a pass has status 3 */
+  bool is_cut;       /* `fails` is set, but it is not complete: a pass has status 3 */
 };
-#define OUTCOME_VACUITY_CUT                                                                    \
-  "--fail-vacuous could not test every condition: raise --time or --memory"
+#define OUTCOME_VACUITY_CUT "--fail-vacuous could not test every condition"
 
 /* A verdict that --expect asks for, or implies. */
 struct outcome_expectation {
@@ -212,6 +211,7 @@ struct outcome {
   /* --property was given without acceptance, so unchecked properties do not affect the
    * verdict. */
   bool ignores_unchecked;
+  bool implies_labels; /* only their names have made labels into properties */
   /* the property of terminal components checked ("soundness"), or NULL */
   const char *components;
   /* What has decided a net instead of a search of it, as in outcome_answer; or NULL. */

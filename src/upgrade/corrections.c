@@ -267,6 +267,18 @@ static bool has_priority_in_option(const struct saved_search *s) {
   return false;
 }
 
+/* Its file may have declared it stutter-invariant. */
+static bool has_counting_automaton(const struct saved_search *s) {
+  for (uint32_t i = 0; s->has_claim && i < s->shape->n_claims; i++)
+    if (s->shape->claim[i].kind == CLAIM_AUTOMATON && !s->shape->claim[i].stutter_invariant)
+      return true;
+  return false;
+}
+
+static bool has_failing_setup(const struct saved_search *s) {
+  return s->model->starts.fault != NULL;
+}
+
 /* ---- C ---- */
 
 static bool has_indirect_header(const struct saved_search *s) {
@@ -316,7 +328,10 @@ static const struct correction corrections[] = {
     {MODEL, 0, ALWAYS, "an #include with a macro, a comment or a continued line",
      .revision = IR_REVISION_6, .search = has_indirect_header},
     {MODEL, 0, ALWAYS, "its rules for embedded C", .search = has_untested_c},
+    {MODEL, 0, ALWAYS, "its rules for 'initially'", .revision = IR_REVISION_8,
+     .search = has_failing_setup},
     {CONFIRMED, 0, .revision = IR_REVISION_7},
+    {CONFIRMED, 0, .revision = IR_REVISION_8},
 
     {SEARCH, 17, POR, POR_WITH "a claim", .search = has_claim},
     {SEARCH, 17, POR, POR_WITH "'xr' or 'xs'", .search = has_exclusive},
@@ -355,6 +370,8 @@ static const struct correction corrections[] = {
      .search = shares_synchronously},
     {SEARCH, 25, POR, POR_WITH "'run' and a rendezvous in one step", .search = meets_started},
     {SEARCH, 25, ALWAYS, "statement merging with priorities", .search = may_stall},
+    {SEARCH, 0, REDUCED, "reductions with an automaton that may count steps",
+     .revision = IR_REVISION_8, .search = has_counting_automaton},
 };
 
 static bool affects_process(const struct correction *c, const struct ir_process *p) {

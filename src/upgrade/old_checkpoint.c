@@ -87,10 +87,9 @@ void old_checkpoint_take_stage(struct sink *sink, struct checkpoint_writer *writ
 
 void old_checkpoint_restore_labels(const struct checkpoint_writer *writer,
                                    struct language_options *how) {
-  if (writer->revisions & IR_REVISION_7)
-    return;
-  how->legacy.unrevised |= IR_REVISION_7;
-  how->acceptance = false;
+  how->legacy.unrevised |= IR_CHECKPOINT_REVISIONS & ~writer->revisions;
+  how->acceptance &= (writer->revisions & IR_REVISION_7) != 0;
+  how->implies_progress &= (writer->revisions & IR_REVISION_8) != 0;
 }
 
 /* ---- writing ---- */
@@ -114,9 +113,12 @@ void old_checkpoint_put_stage(struct checkpoint_stage *stage, struct sink *sink)
 
 /* ---- searches that go on under old rules ---- */
 
+/* A constant that overflows is accepted only from a checkpoint whose writer has missed it. */
 bool old_checkpoint_has_old_rules(const struct ir_model *model, const struct ts_shape *shape) {
-  const unsigned labels = ts_notes(shape)->has_accepting ? IR_REVISION_7 : 0;
-  return model != NULL && ((model->revised | labels) & model->legacy.unrevised) != 0;
+  const unsigned labels = (ts_notes(shape)->has_accepting ? IR_REVISION_7 : 0u) |
+                          (ts_notes(shape)->has_progress ? IR_REVISION_8 : 0u);
+  return model != NULL && (((model->revised | labels) & model->legacy.unrevised) != 0 ||
+                           (model->forbids_overflow && model->misfit.source != NULL));
 }
 
 void old_checkpoint_keep_names(struct language_options *fresh,

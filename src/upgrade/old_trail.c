@@ -33,6 +33,9 @@ void old_trail_set_switches(const struct trailfile *trail, struct language_optio
   how->legacy =
       (struct legacy){.unrevised = trail->merging == TS_MERGE_LEGACY ? IR_REVISION_1 : 0,
                       .keeps_selects = !trail->merges_selects};
+  /* Such a choice is now the model's only run, so the writer of any other trail dropped it. */
+  how->drops_endless =
+      trail->error.kind != SEARCH_MODEL_ERROR || trail->error.trail.n_events > 0;
 }
 
 /* Formats 1 and 2 number the actions of a layout with all process slots. */
@@ -82,7 +85,7 @@ enum old_trail_fit old_trail_fit(const struct trailfile *trail, const struct lan
                         has_first_hash(trail, source, m, how);
   const uint64_t offset = is_first ? 0 : trail->model_hash - m->hash;
   const uint64_t lacking = 2 * (old_trail_hash_offset(m) & ~offset);
-  const uint64_t possible = (corrections_revisions() & ~(unsigned)IR_REVISION_7) / 2;
+  const uint64_t possible = (corrections_revisions() & ~(unsigned)IR_CHECKPOINT_REVISIONS) / 2;
   if ((offset & ~possible) || (lacking & ~(uint64_t)IR_SWITCHED_REVISIONS))
     return OLD_TRAIL_EDITED;
   if (lacking == 0)

@@ -119,7 +119,7 @@ void checkpoint_instruct_loader(const struct checkpoint *c, struct loaded *l) {
   l->merging = (enum ts_merging)c->stage.merging;
   l->how.premises = (enum premises_use)c->stage.premises;
   l->how.is_tolerant = true;
-  if (l->config.properties.implies_acceptance)
+  if (l->config.properties.implies_labels)
     old_checkpoint_restore_labels(&c->writer, &l->how);
 }
 

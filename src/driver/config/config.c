@@ -70,8 +70,8 @@ static struct config_properties properties_of(const struct options *o) {
       .queries = list_of(o, OPTION_QUERIES),
       .expected = list_of(o, OPTION_EXPECT),
       .selects_claim = selects_claim(o),
-      .implies_acceptance = o->command == COMMAND_CHECK && !o->is_for_spin && named == 0 &&
-                            !v[OPTION_CLAIM].given,
+      .implies_labels = o->command == COMMAND_CHECK && !o->is_for_spin && named == 0 &&
+                        !v[OPTION_CLAIM].given,
       .omits_acceptance = named != 0 && !(named & OPTIONS_ACCEPTANCE),
       .needs_components =
           (named & OPTIONS_TERMINAL) != 0 || options_has_value(o, OPTION_QUERIES, "Liveness"),

@@ -35,10 +35,10 @@ struct config_properties {
   unsigned named; /* enum options_property: those of --property, except no-overflow */
   uint64_t bound; /* of OPTIONS_BOUNDED */
   struct config_list claims, formulas, invariants, goals, claim_files, queries, expected;
-  bool selects_claim;      /* --claim names one, and not `none` */
-  bool implies_acceptance; /* accept labels are checked although no option names them */
-  bool omits_acceptance;   /* --property is given, and leaves out claims and accept labels */
-  bool needs_components;   /* the safety search judges the terminal components of a net */
+  bool selects_claim;    /* --claim names one, and not `none` */
+  bool implies_labels;   /* accept and progress labels are checked, unasked */
+  bool omits_acceptance; /* --property is given, and leaves out claims and accept labels */
+  bool needs_components; /* the safety search judges the terminal components of a net */
   bool no_deadlock;
   enum search_fairness fairness;
   bool names_fairness;

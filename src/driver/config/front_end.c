@@ -101,8 +101,9 @@ void front_end_language(const struct options *o, const struct config *c, struct 
   how->formula = texts(arena, o, OPTION_LTL, &how->n_formulas);
   how->premises = c->model.memory_model == TS_SC ? PREMISES_AS_PAIRS : PREMISES_TRANSLATED;
   how->acceptance =
-      (c->properties.named & OPTIONS_ACCEPTANCE) != 0 || c->properties.implies_acceptance;
+      (c->properties.named & OPTIONS_ACCEPTANCE) != 0 || c->properties.implies_labels;
   how->progress = (c->properties.named & OPTIONS_PROGRESS) != 0;
+  how->implies_progress = c->properties.implies_labels;
   how->sends_may_lose = v[OPTION_SEND_FULL].number == OPTIONS_LOSE;
   how->token_bits = 8u << v[OPTION_TOKEN_BITS].number; /* 8, 16, 32 in this order */
   how->end_needs_empty = v[OPTION_END_QUEUES].number == OPTIONS_EMPTY;

@@ -89,23 +89,31 @@ static bool add_claims(struct loaded *l, const char **unreadable) {
   return language_add_goals(l->language, l->model, l->diag, &l->how);
 }
 
-/* True if checking the accept labels may have added anything to the model. */
-static bool has_acceptance(const struct ir_model *m) {
+static bool has_claim_of(const struct ir_model *m, enum claim_kind kind) {
   for (uint32_t i = 0; i < m->claims.n; i++)
-    if (m->claims.at[i].kind == CLAIM_ACCEPTANCE)
+    if (m->claims.at[i].kind == kind)
       return true;
-  return m->n_unchecked > 0;
+  return false;
 }
 
-/* Applies --property no-overflow to the model, or to that of its `initially` block. */
+/* Trails record the checks of labels, so only those remain that may have changed the model. */
+static void settle_labels(struct loaded *l) {
+  l->how.acceptance &= has_claim_of(l->model, CLAIM_ACCEPTANCE) || l->model->n_unchecked > 0;
+  l->how.progress = has_claim_of(l->model, CLAIM_PROGRESS);
+}
+
+/* Applies --property no-overflow to the model, or to that of its `initially` block. A trail or
+ * checkpoint still opens if its writer has missed a constant that overflows. */
 static bool forbid_overflow(struct loaded *l, const struct ir_model *model) {
   if (!l->how.forbids_overflow || model == NULL)
     return true;
   ir_forbid_overflow((struct ir_model *)(uintptr_t)model);
+  const bool is_stored =
+      l->how.is_tolerant && (l->o->command != COMMAND_CHECK || l->config.output.resume != NULL);
   if (model->misfit.source != NULL)
-    diag_error(l->diag, model->misfit,
-               "this constant overflows, which --property no-overflow forbids");
-  return model->misfit.source == NULL;
+    diag_add(l->diag, diag_refusal(is_stored), model->misfit,
+             "this constant overflows, which --property no-overflow forbids");
+  return model->misfit.source == NULL || is_stored;
 }
 
 /* Sets l->model, or l->ts if the language builds that itself. False after errors, which are in
@@ -124,8 +132,8 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
     l->model->hash = hash_included(l, l->model->hash);
     l->model->legacy = l->how.legacy;
     exempt_mark(l);
-    if (l->config.properties.implies_acceptance && !has_acceptance(l->model))
-      l->how.acceptance = false; /* so that trails do not record it */
+    if (l->config.properties.implies_labels)
+      settle_labels(l);
   }
   for (uint32_t i = 0; fine && i < n; i++) {
     struct source *text =
@@ -138,7 +146,8 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
     fine = language_add_measure(l->language, l->model, l->diag, text);
   }
   if (!fine || !add_claims(l, unreadable) || diag_errors(l->diag) > 0 ||
-      !forbid_overflow(l, l->model->starts.setup) || !starts_find(l->model, l->diag))
+      !forbid_overflow(l, l->model->starts.setup) ||
+      !starts_find(l->model, l->how.drops_endless, l->diag))
     return false;
   /* Finds out which claims allow reductions, unless only the basic ones are wanted. */
   language_analyse_claims(l->model, loaded_keeps_basic(l));

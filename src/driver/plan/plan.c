@@ -32,9 +32,9 @@ static bool is_chosen(const struct config *config, const struct claim *claim) {
   const uint64_t runs = requested_liveness(config);
   const bool named = config->properties.claims.is_given;
   if (claim->kind == CLAIM_ACCEPTANCE)
-    return (runs & OPTIONS_ACCEPTANCE) != 0 || config->properties.implies_acceptance;
+    return (runs & OPTIONS_ACCEPTANCE) != 0 || config->properties.implies_labels;
   if (claim->kind == CLAIM_PROGRESS)
-    return (runs & OPTIONS_PROGRESS) != 0;
+    return (runs & OPTIONS_PROGRESS) != 0 || config->properties.implies_labels;
   if (claim->is_requested)
     return true;
   if (named)
@@ -54,8 +54,8 @@ static bool requests_safety(const struct plan *p, uint32_t n_claims) {
          !p->config->properties.formulas.is_given;
 }
 
-/* Refuses a liveness --property that would hold vacuously because only Promela has the labels
- * for it. Returns the message, or NULL. */
+/* Refuses a liveness --property that would hold vacuously because the model has nothing for it.
+ * Returns the message, or NULL. Promela accepts it beside another property. */
 static const char *refuse_vacuous(const struct plan *p, uint32_t n_claims) {
   const uint64_t runs = requested_liveness(p->config);
   const struct ts_shape *shape = p->loaded->ts->shape;
@@ -69,6 +69,10 @@ static const char *refuse_vacuous(const struct plan *p, uint32_t n_claims) {
     return "--property acceptance: the model has no property process and no accepting state: "
            "use "
            "--ltl";
+  if (p->config->properties.named == OPTIONS_ACCEPTANCE && n_claims == 0 &&
+      shape->n_unchecked == 0 && !p->loaded->how.is_tolerant)
+    return "--property acceptance: the model has no claim, and no process can stop at a label "
+           "accept: add one, or use --ltl";
   return NULL;
 }
 
@@ -414,7 +418,7 @@ const char *plan_choose(struct plan *p) {
   struct config *safety = ARENA_NEW(p->loaded->arena, struct config);
   *safety = *typed;
   safety->properties.named = OPTIONS_SAFETY;
-  safety->properties.implies_acceptance = false;
+  safety->properties.implies_labels = false;
   p->methods.combination.asked = asked;
   p->config = safety;
   const bool fine = choose_tasks(p) == NULL;

@@ -1,9 +1,9 @@
-/* vacuity.c - looks for the four reasons why a pass can be vacuous.
+/* vacuity.c - looks for the reasons why a pass can be vacuous.
  *
- * Labels at which no process can be are known from the front end, and assertions that are never
- * executed from the search for safety. Whether the initial state decides a claim takes one
- * evaluation. Only the conditions of formulas and invariants need a search (conditions.c), and
- * only if none of the other reasons applies to their property.
+ * Empty ranges and labels at which no process can be are known from the front end, and
+ * assertions that are never executed from the search for safety. Whether the initial state
+ * decides a claim takes one evaluation. Only the conditions of formulas and invariants need a
+ * search (conditions.c), and only if none of the other reasons applies to their property.
  */
 #include "driver/vacuity/vacuity.h"
 
@@ -13,6 +13,8 @@
 #include "base/system/sort.h"
 
 #include <string.h>
+
+enum { TEXT_WIDTH = 60 };
 
 struct findings {
   const struct job_sets *sets;
@@ -138,6 +140,29 @@ static void find_assertions(struct findings *f, uint32_t task) {
   }
 }
 
+static void find_empty_ranges(struct findings *f, uint32_t task) {
+  const struct ir_model *m = f->l->model;
+  for (uint32_t i = 0; m != NULL && i < m->empty_ranges.n; i++)
+    add(f, (struct outcome_finding){
+               OUTCOME_ASSERTION, task,
+               arena_printf(f->l->arena, "in an assertion, '%s' ranges over no values",
+                            source_squeeze(f->l->arena, m->empty_ranges.at[i], TEXT_WIDTH)),
+               ir_position(m->empty_ranges.at[i])});
+}
+
+/* Such as one with a quantifier over an empty range. */
+static void find_constant_invariants(struct findings *f, uint32_t task) {
+  const struct ir_model *m = f->l->model;
+  for (uint32_t i = 0; m != NULL && i < m->n_properties; i++) {
+    const struct ir_property *p = &m->property[i];
+    if (!p->is_assertion && p->condition->kind == IR_CONST && p->condition->is_form)
+      add(f, (struct outcome_finding){
+                 .kind = OUTCOME_CONDITION,
+                 .property = task,
+                 .text = arena_printf(f->l->arena, "'%s' holds in every model", p->text)});
+  }
+}
+
 /* ---- conditions ---- */
 
 static bool safety_has_conditions(const struct findings *f) {
@@ -212,8 +237,11 @@ static bool examine(struct findings *f, uint32_t task) {
 
 static void find_all(struct findings *f) {
   f->safety = safety_task(f->tasks);
-  if (f->safety != TS_NONE)
+  if (f->safety != TS_NONE) {
     find_assertions(f, f->safety);
+    find_empty_ranges(f, f->safety);
+    find_constant_invariants(f, f->safety);
+  }
   bool asks = f->asks_safety = f->safety != TS_NONE && safety_has_conditions(f);
   f->asks = ARENA_ARRAY(f->l->arena, f->tasks->plan->n_tasks, bool);
   for (uint32_t i = 0; i < f->tasks->plan->n_tasks; i++)
@@ -245,10 +273,9 @@ void vacuity_test(const struct job_sets *sets, uint64_t cost, struct outcome_vac
     out->lacks_memory = true;
   }
   arena_guard(tasks->plan->loaded->arena, NULL);
-  out->is_cut =
-      out->fails && !out->is_complete && (out->lacks_memory || stop_is_due(tasks->stop));
+  out->is_cut = out->fails && !out->is_complete;
   if (out->is_cut)
-    fputs("note: " OUTCOME_VACUITY_CUT "\n", o->messages);
-  else if (out->fails && !out->is_complete)
-    fputs("note: --fail-vacuous could not test every condition in every state\n", o->messages);
+    fprintf(o->messages, "note: " OUTCOME_VACUITY_CUT "%s\n",
+            out->lacks_memory || stop_is_due(tasks->stop) ? ": raise --time or --memory"
+                                                          : " in every state");
 }

@@ -170,14 +170,19 @@ static bool takes_role(const struct roles *r, uint32_t v) {
          !r->weak->model->global[v]->is_hidden;
 }
 
-static void warn_of_no_effect(struct weak *w, enum ts_weak_role role, const char *name,
-                              const struct ir_variable *v) {
+/* False after an error: a proof would not cover the delays that were asked for. */
+static bool report_no_effect(struct weak *w, enum ts_weak_role role, const char *name,
+                             const struct ir_variable *v) {
+  const bool is_harmless =
+      role != TS_DELAYED || !(v->type->is_channel || v->is_hidden) || w->model->is_tolerant;
   const char *why = "no process but init stores it";
   if (v->type->is_channel)
     why = "messages are never delayed";
   else if (v->is_hidden)
     why = "it is hidden";
-  diag_warning(w->diag, v->span, "%s %.80s has no effect: %s", role_option[role], name, why);
+  diag_add(w->diag, diag_refusal(is_harmless), v->span, "%s %.80s has no effect: %s",
+           role_option[role], name, why);
+  return is_harmless;
 }
 
 /* The name of a struct stands for all its fields. */
@@ -201,9 +206,7 @@ static bool give_role(const struct roles *r, enum ts_weak_role role, const char 
   }
   if (named == NULL)
     refuse_name(w, role, name);
-  else if (!has_effect)
-    warn_of_no_effect(w, role, name, named);
-  return named != NULL;
+  return named != NULL && (has_effect || report_no_effect(w, role, name, named));
 }
 
 static bool read_given_roles(const struct roles *r) {

@@ -7,6 +7,7 @@
  * The texts of all conditions are collected first and compiled together once the model is
  * loaded.
  */
+#include "lang/defines.h"
 #include "lang/lang.h"
 
 #include "base/ascii.h"
@@ -17,7 +18,6 @@
 #include "foreign/foreign.h"
 
 #include <string.h>
-#include <strings.h>
 #include <xxhash.h>
 
 struct c_reader {
@@ -69,8 +69,9 @@ static bool has_own_headers(const struct source *source) {
   return false;
 }
 
-/* The most similar name in a preprocessor directive, or NULL. */
-static const char *closest(struct arena *arena, const struct source *source, const char *name) {
+/* The name in a preprocessor directive of which `define` is a misspelling, or NULL. */
+static const char *intended_macro(struct arena *arena, const struct source *source,
+                                  const char *define) {
   struct {
     const char **at;
     uint32_t n, capacity;
@@ -81,14 +82,13 @@ static const char *closest(struct arena *arena, const struct source *source, con
     const char *line = source->text + source->line[source_line(source, word.begin) - 1];
     while (*line == ' ' || *line == '\t')
       line++;
-    if (*line == '#')
+    const char *directive = line + strspn(line, "# \t");
+    if (*line == '#' && source->text + word.begin > directive &&
+        strncmp(directive, "include", 7) != 0)
       *ARENA_PUSH(arena, &names) =
           arena_text(arena, source->text + word.begin, word.end - word.begin);
   }
-  for (uint32_t i = 0; i < names.n; i++)
-    if (strcasecmp(names.at[i], name) == 0)
-      return names.at[i];
-  return diag_closest(name, names.at, names.n);
+  return defines_intended(define, names.at, names.n);
 }
 
 /* The name in a #define that no condition encloses, or an empty span. */
@@ -121,8 +121,8 @@ static bool has_value(const char *at, const char *value) {
   return strcspn(at, "\r\n") == 0 || strncmp(at, "/*", 2) == 0 || strncmp(at, "//", 2) == 0;
 }
 
-/* Reports if `define` ("NAME=VALUE") has no effect: the text redefines the name, has it in
- * another case, or never uses it. */
+/* Reports if `define` ("NAME=VALUE") has no effect: the text redefines the name, or never
+ * uses it. */
 static void check_define(struct arena *arena, struct diag *diag, const struct source *source,
                          const char *define, enum diag_severity refusal) {
   const size_t length = strcspn(define, "=");
@@ -135,9 +135,9 @@ static void check_define(struct arena *arena, struct diag *diag, const struct so
   }
   if (has_word(source, name) || has_own_headers(source))
     return;
-  const char *other = closest(arena, source, name);
-  diag_add(diag, other != NULL && strcasecmp(other, name) == 0 ? refusal : DIAG_WARNING,
-           (struct span){0}, "-D %s has no effect: the model never uses the name", name);
+  const char *other = intended_macro(arena, source, define);
+  diag_add(diag, other != NULL ? refusal : DIAG_WARNING, (struct span){0},
+           "-D %s has no effect: the model never uses the name", name);
   if (other != NULL)
     diag_hint(diag, "did you mean '%s'?", other);
 }

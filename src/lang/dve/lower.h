@@ -35,7 +35,7 @@ struct dve_lower {
   bool in_operand; /* the current expression is an operand or index */
   struct ir_expr *leaf[1u << DVE_LEAVES_BITS]; /* a cache of shareable leaves */
   const struct dve_expr
-      *first_link; /* begins a chain of comparisons, which is warned of as a whole */
+      *first_link; /* begins a chain of comparisons, which is reported as a whole */
   struct dve_properties properties;
   struct ir_expr **asserted; /* conditions of the property process's assertions, in order */
 };

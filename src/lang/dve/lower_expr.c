@@ -286,7 +286,8 @@ static struct ir_expr *lower_chain(struct dve_lower *l, const struct dve_expr *e
 
 /* True for `a < b < c`. */
 static bool is_comparison_chain(const struct dve_expr *e) {
-  return ir_is_order(e->op) && e->a->form == DVE_FORM_BINARY && ir_is_order(e->a->op);
+  return ir_is_order(e->op) && e->a->form == DVE_FORM_BINARY && ir_is_order(e->a->op) &&
+         !e->a->parenthesised;
 }
 
 /* As in Promela, a guard gets a warning only for a value that cannot occur. */
@@ -294,11 +295,9 @@ static void warn_of_comparison(struct dve_lower *l, const struct dve_expr *e,
                                const struct ir_expr *a, const struct ir_expr *b) {
   const struct ir_expr *number = a->kind == IR_CONST ? a : b, *other = number == a ? b : a;
   const bool is_in_property = l->in_assertion || l->scope == NULL || l->scope->is_property;
-  if (l->model->no_suspects)
-    return;
   if (is_comparison_chain(e))
-    comparison_warn_chain(l->diag, e->span, "and");
-  if (e == l->first_link) /* the warning about its chain covers it */
+    comparison_report_chain(l->diag, l->model->is_tolerant, e->span, "and");
+  if (l->model->no_suspects || e == l->first_link) /* the message on its chain covers it */
     return;
   if (number->kind != IR_CONST || (other->kind != IR_VARIABLE && other->kind != IR_ELEMENT))
     return;

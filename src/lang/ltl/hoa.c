@@ -85,7 +85,7 @@ struct reader {
   uint32_t n_states;        /* from States:, or UINT32_MAX */
   uint32_t highest;         /* the highest state number seen, plus 1 */
   struct hoa_token stutter; /* where the file declares stutter invariance */
-  bool has_acceptance, has_atoms;
+  bool has_acceptance, has_atoms, declares_invariance;
 };
 
 /* ---- labels ---- */
@@ -457,12 +457,12 @@ static bool read_name(struct reader *r) {
   return true;
 }
 
-/* Only stutter-invariant is kept. The other properties are recomputed or not used. */
+/* Only stutter-invariant is compared with the automaton. */
 static bool read_properties(struct reader *r) {
   while (r->text.token.kind == HOA_T_NAME) {
     const bool stutter = hoa_text_at(&r->text, "stutter-invariant");
     const struct hoa_token word = hoa_text_take(&r->text);
-    r->hoa->stutter_invariant |= stutter;
+    r->declares_invariance |= stutter;
     if (stutter)
       r->stutter = word;
   }
@@ -659,15 +659,15 @@ static uint32_t initial_state(struct reader *r, uint32_t *n_states) {
   return initial;
 }
 
-/* Rejects a false declaration of stutter invariance, since partial order reduction relies on
- * it. One that cannot be decided is trusted. */
+/* Rejects a false declaration of stutter invariance. One that cannot be decided counts for
+ * nothing, since the reductions would rely on it. */
 static bool check_stutter(struct reader *r) {
   struct hoa *hoa = r->hoa;
   const enum stutter is = stutter_of(hoa->buchi);
-  if (hoa->stutter_invariant && is == STUTTER_SENSITIVE)
+  if (r->declares_invariance && is == STUTTER_SENSITIVE)
     return hoa_text_error_at(&r->text, r->stutter,
                              "the automaton is not stutter-invariant: leave this word out");
-  hoa->stutter_invariant |= is == STUTTER_INVARIANT;
+  hoa->stutter_invariant = is == STUTTER_INVARIANT;
   return true;
 }
 

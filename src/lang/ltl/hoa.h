@@ -2,7 +2,7 @@
  *
  * Supported are all acceptance conditions, on states or edges; state, edge and implicit labels;
  * aliases; and any number of initial states. Alternation and conditions with too many
- * alternatives (acceptance.h) are errors. The only property that is used is stutter-invariant.
+ * alternatives (acceptance.h) are errors. No declared property is relied on.
  */
 #ifndef CAIRN_LANG_LTL_HOA_H
 #define CAIRN_LANG_LTL_HOA_H
@@ -13,7 +13,7 @@
 struct hoa {
   struct buchi *buchi;
   const char *name;       /* from the header; "" if there is none */
-  bool stutter_invariant; /* as computed, or as declared if it cannot be decided */
+  bool stutter_invariant; /* false also if that cannot be decided */
   uint32_t n_atoms;
   const char *atom[LTL_ATOMS];
   struct span position[LTL_ATOMS];

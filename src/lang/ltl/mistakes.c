@@ -6,16 +6,19 @@
 #include <ctype.h>
 #include <string.h>
 
-/* `left` is the text of `[] p` or `always p`; the message uses the same notation. */
-void ltl_warn_implication(struct diag *diag, struct span implication, struct span left) {
-  const bool is_word = left.source->text[left.begin] == 'a';
+/* The message uses the notation of `left`. */
+void ltl_report_implication(struct diag *diag, bool is_tolerant, struct span implication,
+                            struct span left) {
+  const bool is_word = strncmp(left.source->text + left.begin, "always", 6) == 0;
   const char *always = is_word ? "always" : "[]";
   const char *implies = is_word ? "implies" : "->";
-  diag_warning(diag, implication,
-               "'%s' binds more tightly than '%s', so it applies only to the left side of '%s'",
-               always, implies, implies);
-  diag_hint(diag, "if the implication is meant to hold always, write %s (p %s q)", always,
-            implies);
+  diag_add(diag, diag_refusal(is_tolerant), implication,
+           "'%s' binds more tightly than '%s', so it applies only to the left side of '%s'",
+           always, implies, implies);
+  diag_hint(diag,
+            "if the implication is meant to hold always, write %s (p %s q); otherwise write "
+            "(%s p) %s q",
+            always, implies, always, implies);
 }
 
 void ltl_hint_at_reserved(struct diag *diag, const char *word, uint32_t length) {

@@ -4,9 +4,11 @@
 
 #include "base/diag.h"
 
-/* Warns that `[] p -> q` is parsed as `([] p) -> q`, since `[] (p -> q)` is usually meant. A
- * parser calls it if a whole formula has that form; `left` is the span of `[] p`. */
-void ltl_warn_implication(struct diag *, struct span implication, struct span left);
+/* Reports that `[] p -> q` is parsed as `([] p) -> q`, since `[] (p -> q)` is usually meant.
+ * `left` is the span of `[] p`, which may also be an operand of && or || on the left side. A p
+ * with `<>` is no mistake: `[] <> a -> q` and `[] (a -> <> b) -> q` assume fairness. */
+void ltl_report_implication(struct diag *, bool is_tolerant, struct span implication,
+                            struct span left);
 
 /* Warns if the text of an atom looks like a formula in another notation, such as GFa or a & b.
  * Without a model, nothing else would reject it. */

@@ -544,16 +544,37 @@ static bool check_grouping(const struct parser *p) {
   return true;
 }
 
-/* Warns of likely mistakes: Spin's grouping, `[] p -> q` for `[] (p -> q)`, and, if no model
- * checks the atoms, one that looks like a formula in another notation, such as a & b. */
-static void warn(const struct parser *p, const struct ltl_node *root) {
+static bool has_eventually(const struct ltl_node *f) {
+  return f != NULL && (f->op == LTL_EVENTUALLY || has_eventually(f->a) || has_eventually(f->b));
+}
+
+/* The `[] p` in the left side of an implication for ltl_report_implication(), or NULL. */
+static const struct ltl_node *find_bare_always(const struct ltl_node *f) {
+  if (f->grouped || (f->op != LTL_AND && f->op != LTL_OR))
+    return !f->grouped && f->op == LTL_ALWAYS && !has_eventually(f) ? f : NULL;
+  const struct ltl_node *found = find_bare_always(f->b);
+  return found != NULL ? found : find_bare_always(f->a);
+}
+
+/* False after an error. */
+static bool check_implications(const struct parser *p, const struct ltl_node *f) {
+  const bool is_tolerant = p->reader == NULL || !p->reader->refuses_slips;
+  if (f == NULL)
+    return true;
+  const struct ltl_node *always = f->op == LTL_IMPLIES ? find_bare_always(f->a) : NULL;
+  if (always != NULL)
+    ltl_report_implication(p->diag, is_tolerant, f->span, always->span);
+  return (always == NULL || is_tolerant) && check_implications(p, f->a) &&
+         check_implications(p, f->b);
+}
+
+/* Warns of likely mistakes: Spin's grouping and, if no model checks the atoms, one that looks
+ * like a formula in another notation, such as a & b. */
+static void warn(const struct parser *p) {
   if (p->has_regrouped)
     diag_warning(p->diag, (struct span){0},
                  "as in Spin, -f and -F group && || -> and <-> from left to right: add "
                  "parentheses if you mean their usual precedence");
-  if (root->op == LTL_IMPLIES && root->a->op == LTL_ALWAYS && !root->a->grouped &&
-      !trusts_reader(p))
-    ltl_warn_implication(p->diag, root->span, root->a->span);
   for (uint32_t i = 0; i < p->formula->n_atoms && p->reader == NULL; i++)
     if ((p->enclosed >> i & 1) == 0)
       ltl_warn_other_notation(p->diag, p->formula->atom[i], p->formula->position[i]);
@@ -585,7 +606,9 @@ struct ltl_formula *ltl_parse_as(enum ltl_mode mode, struct arena *arena, struct
   }
   if (reader != NULL && reader->is_flat && !check_grouping(&p))
     return NULL;
-  warn(&p, root);
+  if (!trusts_reader(&p) && !check_implications(&p, root))
+    return NULL;
+  warn(&p);
   p.formula->root = root;
   return p.formula;
 }

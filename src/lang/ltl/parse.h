@@ -30,7 +30,8 @@ struct ltl_reader {
   bool (*varies)(void *context, const char *name);
   /* True if "->" after this name selects a member, and is no implication. May be NULL. */
   bool (*selects)(void *context, const char *name, size_t length);
-  bool is_unlimited; /* there may be more than LTL_ATOMS, which ltl_formula does not list */
+  bool refuses_slips; /* `[] p -> q` is an error, and not a warning */
+  bool is_unlimited;  /* there may be more than LTL_ATOMS, which ltl_formula does not list */
 };
 
 /* Each mode includes the rules of the one before. */

@@ -53,6 +53,7 @@ struct ltl_node {
   bool is_braced;     /* an atom in braces, which its span includes */
   bool is_joint;      /* it joins the copies that a quantifier has made, and has no text */
   bool is_copy;       /* it lies within such a copy, and shares its span with the others */
+  bool is_untestable; /* an atom without a number, which vacuity cannot test in a state */
   const char *values; /* of the root of a copy: "c = 3"; otherwise NULL */
   const struct ltl_node *a, *b;
   struct span span;

@@ -350,8 +350,14 @@ void outcome_print_advice(const struct outcome *run, FILE *out) {
 void outcome_print_lasso_hint(const struct outcome *run, int indent, FILE *out) {
   enum { LONG_LASSO = 1000 }; /* steps */
   const struct search_error *error = &run->result->error;
-  if ((error->kind == SEARCH_ACCEPTANCE || error->kind == SEARCH_NONPROGRESS) &&
-      error->trail.n_events > LONG_LASSO && outcome_fairness(run) == SEARCH_UNFAIR &&
+  if (error->kind != SEARCH_ACCEPTANCE && error->kind != SEARCH_NONPROGRESS)
+    return;
+  if (run->implies_labels && claim_is_label(run->shape->product_of))
+    fprintf(out,
+            "%*shint: this is an error because the name of a label begins with '%s'.\n"
+            "%*s      To leave it out, rename the label, or give --property safety.\n",
+            indent, "", error->kind == SEARCH_ACCEPTANCE ? "accept" : "progress", indent, "");
+  if (error->trail.n_events > LONG_LASSO && outcome_fairness(run) == SEARCH_UNFAIR &&
       run->plan != NULL && !run->plan->is_shortest && strcmp(run->plan->order, "bfs") != 0)
     fprintf(out, "%*shint: --order bfs may find a shorter run\n", indent, "");
 }

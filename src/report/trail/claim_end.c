@@ -46,6 +46,8 @@ void claim_end_trim(const struct ts *ts, struct search_error *error, struct budg
 
 bool claim_end_blame(const struct ts *ts, struct search_error *error, bool may_be_merged,
                      struct budget *budget) {
+  if (error->kind == SEARCH_MODEL_ERROR && error->trail.n_events == 0)
+    return false;
   const uint32_t last =
       error->trail.n_events - (error->in_last_event && !may_be_merged ? 1 : 0);
   return cut((struct trimming){ts, 0, last}, error, budget);

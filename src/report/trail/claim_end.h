@@ -12,7 +12,8 @@
  * been trimmed. */
 void claim_end_trim(const struct ts *ts, struct search_error *, struct budget *);
 /* If the claim is violated on the way to an error, or in the state that has it, makes that the
- * error and returns true. If the last event `may_be_merged`, the state after it counts too. */
+ * error and returns true. If the last event `may_be_merged`, the state after it counts too. An
+ * initial state with a model error may be unfinished, and violates nothing. */
 bool claim_end_blame(const struct ts *ts, struct search_error *, bool may_be_merged,
                      struct budget *);
 

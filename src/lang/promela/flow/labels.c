@@ -173,9 +173,10 @@ static bool is_refused_by_spin(const struct flow *f) {
   return false;
 }
 
-/* Warns of an end, accept or progress label that marks no location, although its statement
- * is executed. The node's own edges come after those of escapes. */
-static void warn_if_idle(const struct flow *f, const struct flow_label *l) {
+/* Reports an end, accept or progress label that marks no location, although its statement
+ * is executed. Only a lost accept label can hide an error. The node's own edges come after
+ * those of escapes. */
+static void report_if_idle(const struct flow *f, const struct flow_label *l) {
   const struct flow_edges *edges = &l->node->edges;
   if (l->label->is_accept && can_accept(f, l->node))
     return;
@@ -187,8 +188,8 @@ static void warn_if_idle(const struct flow *f, const struct flow_label *l) {
       return;
   if (!promela_is_new_remark(f->model, l->label->span, "idle"))
     return;
-  diag_warning(
-      f->diag, l->label->span,
+  diag_add(
+      f->diag, diag_refusal(f->model->is_tolerant || !l->label->is_accept), l->label->span,
       "the label '%s' has no effect: it opens an option or escape, so no process stops at it",
       l->label->name);
   diag_hint(f->diag, "put it in front of the whole statement, or after the first step");
@@ -230,6 +231,6 @@ void flow_mark_labels(struct flow *f) {
       continue;
     flow_note_entry_label(f, l->label);
     if (!is_as_spin)
-      warn_if_idle(f, l);
+      report_if_idle(f, l);
   }
 }

@@ -252,6 +252,6 @@ void lower_claims(struct promela_lower *l, const struct language_options *o) {
     lower_warn_of_inner_labels(l);
   if (o->acceptance && lower_has_accept_labels(l))
     ir_add_acceptance(&l->ir, "a label 'accept'", (struct span){0}, lower_accepted(l));
-  if (o->progress)
+  if (lower_checks_progress(model, o))
     lower_progress_claim(l);
 }

@@ -8,6 +8,7 @@
 
 #include "lang/claim_alphabet.h"
 #include "lang/ltl/claim.h"
+#include "lang/ltl/mistakes.h"
 #include "lang/ltl/on_lasso.h"
 #include "lang/promela/parse/expr_text.h"
 #include "lang/promela/parse/parser.h"
@@ -215,10 +216,34 @@ static const char *values_of(struct arena *arena, const struct promela_expr *e) 
   return values;
 }
 
+static bool has_eventually(const struct promela_expr *e) {
+  return e != NULL &&
+         (e->kind == PROMELA_EVENTUALLY || has_eventually(e->a) || has_eventually(e->b));
+}
+
+/* Looks for `[] p` in `e`, a part of the left side of the implication. A `let`, a quantifier
+ * and a macro without the arrow group it as parentheses do. */
+static void check_premise(struct promela_lower *l, const struct promela_expr *implication,
+                          const struct promela_expr *e) {
+  if (e->parenthesised || e->form != NULL ||
+      (e->a != NULL && is_same_span(e->span, e->a->span) &&
+       !is_same_span(e->span, implication->b->span)))
+    return;
+  if (e->kind == PROMELA_AND || e->kind == PROMELA_OR) {
+    check_premise(l, implication, e->a);
+    check_premise(l, implication, e->b);
+  } else if (e->kind == PROMELA_ALWAYS && !has_eventually(e)) {
+    ltl_report_implication(l->diag, l->model->is_tolerant || l->in_omitted_claim,
+                           implication->span, e->span);
+  }
+}
+
 static const struct ltl_node *node_of(struct formula_builder *r, const struct promela_expr *e,
                                       const struct promela_expr *parent) {
   if (!promela_is_temporal(e))
     return atom_of(r, e, parent);
+  if (e->kind == PROMELA_IMPLIES)
+    check_premise(r->l, e, e->a);
   const char *outer = r->values, *own = values_of(r->l->arena, e);
   r->values = join_values(r->l->arena, outer, own);
   const struct ltl_node *a = node_of(r, e->a, e);
@@ -257,8 +282,10 @@ static const struct ltl_node *split(struct formula_builder *r, const struct prom
                          e->b == NULL ? NULL : split(r, e->b, e, tears), e->span);
   } else {
     node = ltl_node_make(arena, LTL_ATOM, NULL, NULL, e->span);
+    node->is_untestable = promela_is_of_steps(e);
     r->n_copied += e->is_unrolled ? 1 : 0;
-    leaf = r->l->lists_conditions && r->n_copied <= MAX_COPIED ? atom_of(r, e, parent) : NULL;
+    if (r->l->lists_conditions && r->n_copied <= MAX_COPIED && !node->is_untestable)
+      leaf = atom_of(r, e, parent);
   }
   node->is_joint = e->is_joint;
   node->is_copy = e->is_unrolled;
@@ -274,12 +301,19 @@ static const struct ltl_node *split(struct formula_builder *r, const struct prom
   return node;
 }
 
+/* Stands for a formula whose conditions are too many to test. */
+static const struct ltl_node *untestable(struct arena *arena, struct span span) {
+  struct ltl_node *atom = ltl_node_make(arena, LTL_ATOM, NULL, NULL, span);
+  atom->is_untestable = true;
+  return ltl_node_make(arena, LTL_EVENTUALLY, atom, NULL, span);
+}
+
 /* If the conditions are to be listed, the claim will not run, and its atoms become those of
  * claim->formula. A formula with too many atoms for that keeps the rest that was translated. */
 void lower_split_formula(struct promela_lower *l, const struct promela_formula *formula,
                          struct claim *claim) {
   struct formula_builder builder = {.l = l, .first = l->ir.atoms.n, .limit = LTL_ATOMS};
-  if (claim->formula != NULL)
+  if (claim->formula != NULL && !claim->is_of_steps)
     return;
   const struct ltl_node *root = split(&builder, formula->formula, NULL, false);
   if (builder.n_copied > (builder.too_many ? 0 : MAX_COPIED)) {
@@ -290,7 +324,7 @@ void lower_split_formula(struct promela_lower *l, const struct promela_formula *
   }
   claim->formula =
       builder.too_many || builder.n_copied > MAX_COPIED || root->height > LTL_HEIGHT
-          ? ltl_node_make(l->arena, LTL_TRUE, NULL, NULL, root->span)
+          ? untestable(l->arena, root->span)
           : root;
   if (l->lists_conditions) {
     claim->first_atom = builder.first;
@@ -322,8 +356,7 @@ static struct promela_expr *without_always(struct arena *arena, const struct pro
   return copy;
 }
 
-/* All of p is one atom, even if it is constant. No condition in it is tested for vacuity, since
- * that test looks at single states. */
+/* All of p is one atom, even if it is constant. */
 static bool lower_steps(struct promela_lower *l, const struct promela_expr *formula,
                         struct claim *claim, const char **why) {
   struct ir_expr *p = lower_expr(l, without_always(l->model->tree, formula));

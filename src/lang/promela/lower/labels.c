@@ -1,6 +1,7 @@
 /* labels.c - the claims implied by the accept and progress labels of Promela processes. */
 #include "lang/promela/lower/lower.h"
 
+#include "lang/lang.h"
 #include "lang/promela/parse/remark.h"
 
 bool lower_has_accept_labels(const struct promela_lower *l) {
@@ -10,6 +11,17 @@ bool lower_has_accept_labels(const struct promela_lower *l) {
       if ((l->frame[i].process->location[k].flags & IR_ACCEPTING) != 0)
         return true;
   return false;
+}
+
+/* A label that no process can reach counts too: every cycle then lacks progress. */
+bool lower_checks_progress(const struct promela_model *m, const struct language_options *o) {
+  for (uint32_t i = 0; o->implies_progress && i < m->proctypes.n; i++) {
+    const struct promela_proctype *p = m->proctypes.at[i];
+    for (uint32_t k = 0; (p->n_active > 0 || p->is_run) && k < p->labels.n; k++)
+      if (p->labels.at[k]->is_progress)
+        return true;
+  }
+  return o->progress;
 }
 
 /* Whether Spin passes this location of an atomic sequence without seeing its labels: in a

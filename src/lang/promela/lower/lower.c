@@ -154,7 +154,8 @@ static void lower_unchecked(struct promela_lower *l) {
  * where "none" selects no claim, and "acceptance" the search for cycles through accept
  * labels. */
 static bool has_claim(const struct promela_model *model, const struct language_options *o) {
-  bool asked = o->n_formulas > 0 || o->progress, declared = model->formulas.n > 0;
+  bool asked = o->n_formulas > 0 || lower_checks_progress(model, o);
+  bool declared = model->formulas.n > 0;
   for (uint32_t i = 0; i < o->n_claims; i++)
     asked |= strcmp(o->claim[i], "none") != 0 &&
              (!o->acceptance || strcmp(o->claim[i], "acceptance") != 0);
@@ -164,6 +165,7 @@ static bool has_claim(const struct promela_model *model, const struct language_o
 }
 
 void lower_features(struct promela_lower *l) {
+  ir_note_misfit(&l->ir, l->model->misfit);
   l->ir.revised |= l->model->revised;
   l->ir.uses_priority = l->model->uses_priority;
   l->ir.uses_last = l->model->uses_last;
@@ -183,8 +185,10 @@ static void init_model(struct promela_lower *l, const struct language_options *o
   ir->has_instances = true;
   ir->lossy = o->sends_may_lose;
   ir->end_needs_empty = o->end_needs_empty;
-  ir_note_misfit(ir, l->model->misfit);
   lower_features(l);
+  for (uint32_t i = 0; i < l->model->asserted_ranges.n && !o->ignores_assertions; i++)
+    if (!l->model->asserted_ranges.at[i].has_values)
+      *ARENA_PUSH(l->arena, &ir->empty_ranges) = l->model->asserted_ranges.at[i].span;
   if (l->model->uses_c_code)
     ir->embedded = ARENA_NEW(l->arena, struct ir_embedded);
 }

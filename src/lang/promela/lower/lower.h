@@ -68,10 +68,12 @@ struct promela_lower {
   struct {
     struct lower_pid {
       const struct promela_expr *reference;
-      int32_t number;
+      bool is_constant;
+      int32_t number;                  /* if it is */
+      const struct ir_process *reader; /* the process whose _pid it may use, or NULL */
     } * at;
     uint32_t n, capacity;
-  } pids; /* constant pids of remote references, one for each proctype and number */
+  } pids; /* the pids of remote references; a constant one only once for each proctype */
   uint32_t n_checked_pids;
   const bool **possible_pids; /* by process, as far as ir_possible_pids() has been called */
   bool in_omitted_claim;      /* the claim will not be checked, so its pids do not matter */
@@ -205,7 +207,7 @@ void lower_check_own(struct promela_lower *, const struct promela_expr *constant
 /* Sets `is_idle` in the expression, or NULL, and in its parts. Returns true if it is a constant
  * that is false. */
 bool lower_mark_idle(struct promela_expr *, bool is_idle);
-/* Records the pid of the remote reference `e` if it is a constant. `number` may be NULL. */
+/* Records the pid of the remote reference `e`. `number` may be NULL. */
 void lower_note_pid(struct promela_lower *, const struct promela_expr *e,
                     const struct ir_expr *number);
 /* Reports the recorded pids that their proctype can never have. The processes are complete. */
@@ -331,6 +333,8 @@ bool lower_atom_of(struct promela_lower *, const char *text, struct ir_expr *, u
 /* ---- labels.c ---- */
 
 bool lower_has_accept_labels(const struct promela_lower *);
+/* Whether the options ask for the search for non-progress cycles, or a label does. */
+bool lower_checks_progress(const struct promela_model *, const struct language_options *);
 /* For a model whose accept labels are checked: reports those that an event passes. */
 void lower_warn_of_inner_labels(struct promela_lower *);
 /* The condition that some process is at an accept label. */

@@ -5,6 +5,8 @@
  * pid would then check nothing, so a pid that can never belong to the proctype is refused.
  */
 #include "lang/promela/lower/lower.h"
+#include "lang/promela/parse/evaluate.h"
+#include "lang/promela/parse/expr_text.h"
 #include "lang/promela/parse/remark.h"
 
 /* The proctype of the process with this pid in the initial state, or NULL. */
@@ -69,14 +71,91 @@ bool lower_mark_idle(struct promela_expr *e, bool is_idle) {
 
 void lower_note_pid(struct promela_lower *l, const struct promela_expr *e,
                     const struct ir_expr *number) {
-  if (number == NULL || number->kind != IR_CONST || e->is_idle || l->in_omitted_claim ||
-      e->a->text != NULL || initial_proctype(l, number->value) == e->proctype)
+  if (number == NULL || e->is_idle || l->in_omitted_claim || e->a->text != NULL)
+    return;
+  if (number->kind != IR_CONST) {
+    *ARENA_PUSH(l->arena, &l->pids) = (struct lower_pid){
+        .reference = e, .reader = l->created != NULL ? l->created : l->process};
+    return;
+  }
+  if (initial_proctype(l, number->value) == e->proctype)
     return;
   for (uint32_t i = 0; i < l->pids.n; i++)
-    if (l->pids.at[i].reference->proctype == e->proctype &&
+    if (l->pids.at[i].reference->proctype == e->proctype && l->pids.at[i].is_constant &&
         l->pids.at[i].number == number->value)
       return;
-  *ARENA_PUSH(l->arena, &l->pids) = (struct lower_pid){e, number->value};
+  *ARENA_PUSH(l->arena, &l->pids) =
+      (struct lower_pid){.reference = e, .is_constant = true, .number = number->value};
+}
+
+/* The process that evaluates an index. */
+struct reader {
+  const struct promela_model *model;
+  int32_t pid;
+};
+
+static struct ir_range values_of(struct reader, const struct promela_expr *, uint32_t depth);
+
+/* A local that nothing assigns keeps its initial value, as in `byte other = 1 - _pid`. */
+static struct ir_range values_of_variable(struct reader r, const struct promela_variable *v,
+                                          uint32_t depth) {
+  const struct ir_range all =
+      ir_type_range(&(struct ir_type){.bits = v->type.bits, .is_signed = v->type.is_signed});
+  if (v->owner == NULL || v->is_assigned || v->initial == NULL || r.model->uses_c_code)
+    return all;
+  const struct ir_range first = values_of(r, v->initial, depth + 1);
+  const int32_t stored = ir_truncate(first.low, v->type.bits, v->type.is_signed);
+  if (first.low == first.high)
+    return (struct ir_range){stored, stored};
+  return first.low >= all.low && first.high <= all.high ? first : all;
+}
+
+/* Bounds on the value of an index. */
+static struct ir_range values_of(struct reader r, const struct promela_expr *e,
+                                 uint32_t depth) {
+  enum { MAX_DEPTH = 8 };
+  const enum ir_expr_kind op = promela_operator(e);
+  int32_t value;
+  if (promela_evaluate(e, r.pid, &value))
+    return (struct ir_range){value, value};
+  if (depth < MAX_DEPTH && (e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD))
+    return values_of_variable(r, e->variable, depth);
+  if (depth >= MAX_DEPTH || !ir_is_operator(op) || op == IR_COND)
+    return ir_type_range(NULL);
+  const struct ir_range a = values_of(r, e->a, depth + 1);
+  const struct ir_range b = e->b == NULL ? a : values_of(r, e->b, depth + 1);
+  if (a.low == a.high && b.low == b.high && ir_fold(op, a.low, b.low, &value))
+    return (struct ir_range){value, value};
+  return ir_range_of_operator(op, a, b);
+}
+
+static const bool *possible_pids(struct promela_lower *l, const struct ir_process *p) {
+  if (l->possible_pids == NULL)
+    l->possible_pids = ARENA_ARRAY(l->arena, l->ir.n_processes, const bool *);
+  if (l->possible_pids[p->index] == NULL)
+    l->possible_pids[p->index] = ir_possible_pids(&l->ir, p);
+  return l->possible_pids[p->index];
+}
+
+static bool has_any(const bool *possible, struct ir_range r) {
+  for (int32_t pid = MAX_OF(r.low, 0); pid <= MIN_OF(r.high, (int32_t)IR_MAX_LIVE - 1); pid++)
+    if (possible[pid])
+      return true;
+  return false;
+}
+
+/* False if the index is evaluated, and never has one of the possible values. */
+static bool may_match(struct promela_lower *l, struct lower_pid pid, const bool *possible) {
+  const struct promela_expr *index = pid.reference->a;
+  if (pid.is_constant)
+    return has_any(possible, (struct ir_range){pid.number, pid.number});
+  if (pid.reader == NULL)
+    return has_any(possible, values_of((struct reader){l->model, PROMELA_NO_PID}, index, 0));
+  const bool *own = possible_pids(l, pid.reader);
+  for (int32_t i = 0; i < (int32_t)IR_MAX_LIVE; i++)
+    if (own[i] && has_any(possible, values_of((struct reader){l->model, i}, index, 0)))
+      return true;
+  return !has_any(own, ir_type_range(NULL));
 }
 
 /* As in "1, 2 and 5 to 9"; empty if there are none. */
@@ -101,7 +180,10 @@ static void report_pid(struct promela_lower *l, struct lower_pid pid, const bool
   const struct promela_expr *e = pid.reference;
   const char *name = e->proctype->name, *numbers = list_pids(l->arena, possible);
   diag_add(l->diag, diag_refusal(l->model->is_tolerant), e->span,
-           "process %d is never one of '%s'", pid.number, name);
+           "process %s is never one of '%s'",
+           pid.is_constant ? arena_printf(l->arena, "%d", pid.number)
+                           : promela_expr_text(l->arena, e->a),
+           name);
   if (*numbers == '\0')
     diag_hint(l->diag, "no '%s' is ever started: make it active, or run it", name);
   else
@@ -111,15 +193,10 @@ static void report_pid(struct promela_lower *l, struct lower_pid pid, const bool
 }
 
 void lower_check_pids(struct promela_lower *l) {
-  if (l->possible_pids == NULL)
-    l->possible_pids = ARENA_ARRAY(l->arena, l->ir.n_processes, const bool *);
   for (; l->n_checked_pids < l->pids.n; l->n_checked_pids++) {
     const struct lower_pid pid = l->pids.at[l->n_checked_pids];
-    const struct ir_process *p = l->frame[pid.reference->proctype->index].process;
-    if (l->possible_pids[p->index] == NULL)
-      l->possible_pids[p->index] = ir_possible_pids(&l->ir, p);
-    const bool *possible = l->possible_pids[p->index];
-    if (pid.number < 0 || pid.number >= (int32_t)IR_MAX_LIVE || !possible[pid.number])
+    const bool *possible = possible_pids(l, l->frame[pid.reference->proctype->index].process);
+    if (!may_match(l, pid, possible))
       report_pid(l, pid, possible);
   }
 }

@@ -307,11 +307,18 @@ struct promela_model {
   struct {
     struct promela_let **at;
     uint32_t n, capacity;
-  } lets;                             /* in `tree` */
+  } lets; /* in `tree` */
+  struct {
+    struct promela_asserted_range {
+      struct span span;
+      bool has_values; /* in some call of its inline, or some copy of an outer binder */
+    } * at;
+    uint32_t n, capacity;
+  } asserted_ranges;                  /* the quantifiers in assertions */
   struct promela_proctype *initially; /* may be NULL */
   struct span first_fairness;         /* as in struct ir_model */
   /* Features that need special support in the search. */
-  struct span misfit;    /* the first number that is too large for an int, if any */
+  struct span misfit;    /* the first constant that is too large for an int, if any */
   bool has_long_channel; /* the length of some channel does not fit a byte */
   bool uses_pc_value, uses_last, uses_priority, uses_c_code, uses_provided, uses_unless;
   struct span priority_use, last_use, status_use; /* as in struct ir_model */

@@ -56,18 +56,19 @@ struct range {
   bool is_fixed; /* it has written ends, which are the same wherever this text is read */
 };
 
-static bool parse_bound(struct promela_parser *p, int64_t *bound) {
+/* Returns the expression, or NULL after an error. */
+static const struct promela_expr *parse_bound(struct promela_parser *p, int64_t *bound) {
   const struct promela_expr *e = promela_parse_expr(p);
   int32_t value = 0;
   if (e == NULL)
-    return false;
-  if (p->n_dry == 0 && !promela_evaluate(e, PROMELA_NO_PID, &value)) {
+    return NULL;
+  if (p->n_dry == 0 && !promela_evaluate_noting(e, &value, &p->model->misfit)) {
     if (promela_error(p, promela_position_of(e), "the end of a range must be a constant"))
       promela_hint(p, "name the largest range, and restrict it: (i : 0 .. N-1 where i < n)");
-    return false;
+    return NULL;
   }
   *bound = value;
-  return true;
+  return e;
 }
 
 /* Adds the processes that the unit at `t` starts with to *n. Returns the name of its proctype,
@@ -145,16 +146,18 @@ static bool parse_pids(struct promela_parser *p, struct range *range) {
 /* The range after its name. */
 static bool parse_range(struct promela_parser *p, struct range *range) {
   const uint32_t n_uses = p->n_bound_uses, begin = p->log.n;
+  const struct promela_expr *first, *last;
   if (promela_at_word(p, "in"))
     return parse_pids(p, range);
   if (!promela_expect(p, PROMELA_T_COLON, "and a range, or 'in' and a proctype") ||
-      !parse_bound(p, &range->first) ||
+      (first = parse_bound(p, &range->first)) == NULL ||
       !promela_expect(p, PROMELA_T_DOTS, "between the ends of the range") ||
-      !parse_bound(p, &range->last))
+      (last = parse_bound(p, &range->last)) == NULL)
     return false;
   range->is_fixed = p->n_bound_uses == n_uses;
   for (uint32_t i = begin; i < p->log.n; i++)
     range->is_fixed &= p->log.at[i].replaces == NULL;
+  range->is_fixed = range->is_fixed && promela_check_names_range(p, first, last);
   return true;
 }
 
@@ -219,7 +222,7 @@ static bool parse_copy(struct promela_parser *p, const struct unrolling *u) {
     copy.where = promela_parse_condition(p);
     if (copy.where == NULL)
       return false;
-    if (!copy.is_dry && promela_evaluate(copy.where, PROMELA_NO_PID, &value)) {
+    if (!copy.is_dry && promela_evaluate_noting(copy.where, &value, &p->model->misfit)) {
       if (value == 0)
         return true;
       copy.where = NULL;
@@ -233,8 +236,10 @@ static bool parse_copy(struct promela_parser *p, const struct unrolling *u) {
   return u->binder->parse_body(p, &copy, u->binder->context);
 }
 
+/* In an assertion, the test for vacuity reports it. */
 static void warn_if_empty(struct promela_parser *p, struct span span, struct range range) {
-  if (range.first <= range.last || !range.is_fixed || p->n_dry > 0 || p->model->no_suspects)
+  if (range.first <= range.last || !range.is_fixed || p->n_dry > 0 || p->model->no_suspects ||
+      p->in_assertion)
     return;
   diag_warning(p->diag, span, "this range has no values: it is %lld .. %lld",
                (long long)range.first, (long long)range.last);

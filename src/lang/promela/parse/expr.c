@@ -166,6 +166,7 @@ static struct promela_expr *new_binary(struct promela_parser *p, const struct bi
     return NULL;
   struct promela_expr *e = promela_new_expr(p, op->kind, promela_position_of(a));
   set_operands(e, a, b);
+  promela_check_chain(p, e);
   /* `random` is unused for AND and OR, so it records whether they contain a channel test. */
   e->random = is_logical && (has_channel_test(a) || has_channel_test(b));
   return promela_check_height(p, e) ? e : NULL;
@@ -384,7 +385,7 @@ bool promela_parse_const(struct promela_parser *p, const char *what, int32_t *va
   if (e == NULL)
     return false;
   if (promela_fold(e, value))
-    return true;
+    return promela_evaluate_noting(e, value, &p->model->misfit);
   if (e->kind == PROMELA_VARIABLE && e->a == NULL && !e->variable->is_array) {
     *is_name = true;
     *value = 0;

@@ -8,8 +8,6 @@
  */
 #include "lang/promela/parse/parser.h"
 
-#include "lang/ltl/mistakes.h"
-
 #include <assert.h>
 #include <string.h>
 
@@ -307,7 +305,7 @@ static void defer_formula(struct promela_parser *p) {
         .at = (struct promela_token *)begin, .n = (uint32_t)(end - begin)};
 }
 
-/* [NAME] { condition }. Warns of `[] p -> q`, which means ([] p) -> q. */
+/* [NAME] { condition }. */
 static void parse_formula(struct promela_parser *p) {
   struct promela_formula *formula = ARENA_NEW(p->arena, struct promela_formula);
   formula->name = arena_printf(p->arena, "ltl_%u", p->model->formulas.n);
@@ -335,9 +333,6 @@ static void parse_formula(struct promela_parser *p) {
   if (!promela_check_value(p, formula->formula, false) ||
       !promela_check_steps(p, formula->formula))
     return;
-  const struct promela_expr *e = formula->formula;
-  if (e->kind == PROMELA_IMPLIES && e->a->kind == PROMELA_ALWAYS && !e->a->parenthesised)
-    ltl_warn_implication(p->diag, e->span, e->a->span);
   *ARENA_PUSH(p->arena, &p->model->formulas) = formula;
 }
 

@@ -131,7 +131,8 @@ struct call {
 /* Replaces a constant by its value, so that its uses cost nothing. */
 static struct promela_expr *folded(struct promela_parser *p, struct promela_expr *e) {
   int32_t value;
-  if (e->kind == PROMELA_CONST || !promela_evaluate(e, PROMELA_NO_PID, &value))
+  if (e->kind == PROMELA_CONST || p->n_dry > 0 ||
+      !promela_evaluate_noting(e, &value, &p->model->misfit))
     return e;
   return promela_number(p, value, promela_position_of(e));
 }

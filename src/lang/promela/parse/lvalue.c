@@ -67,17 +67,28 @@ bool promela_check_indices(struct promela_parser *p, const struct promela_expr *
   return n == wanted;
 }
 
-/* Parses the indices after a variable. An array needs them unless `whole` is set. A scalar may
- * have the index 0. */
+static bool refuse_index(struct promela_parser *p, const struct promela_expr *e) {
+  const char *name = e->variable->name;
+  if (promela_error(p, promela_position_of(e), "'%s' is not an array", name) &&
+      e->variable->type.base == PROMELA_CHAN)
+    promela_hint(p,
+                 "an index does not select a message: %s?[7] tests the first one, and "
+                 "%s?<x> copies it",
+                 name, name);
+  return false;
+}
+
+/* Parses the indices after a variable. An array needs them unless `whole` is set. As in Spin, a
+ * scalar may have the index 0, but on a channel that looks like its first message. */
 static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool whole) {
   struct promela_variable *variable = e->variable;
   if (promela_at(p, PROMELA_T_LBRACKET)) {
     int32_t value;
     if (!promela_parse_indices(p, e))
       return false;
-    if (!variable->is_array && !(promela_fold(e->a, &value) && value == 0))
-      return promela_error(p, promela_position_of(e), "'%s' is not an array", variable->name),
-             false;
+    const bool takes_zero = variable->type.base != PROMELA_CHAN || p->model->is_tolerant;
+    if (!variable->is_array && !(takes_zero && promela_fold(e->a, &value) && value == 0))
+      return refuse_index(p, e);
     const bool is_row = whole && p->allows_row && !promela_at(p, PROMELA_T_DOT) &&
                         1 + e->arguments.n < variable->n_dimensions;
     if (!is_row && !promela_check_indices(p, e))

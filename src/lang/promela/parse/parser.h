@@ -581,6 +581,9 @@ void promela_check_model(struct promela_parser *);
 
 /* ---- suspect.c ---- */
 
+/* False if the ends of a range are names of an mtype in the wrong order, which it reports. */
+bool promela_check_names_range(struct promela_parser *, const struct promela_expr *first,
+                               const struct promela_expr *last);
 /* Warns of a `for` over constants that never runs. */
 void promela_warn_of_empty_range(struct promela_parser *, const struct promela_stmt *);
 /* Warns if `outer`, which the declaration of `local` shadows, is a global. */
@@ -589,7 +592,9 @@ void promela_warn_of_hiding(struct promela_parser *, const struct promela_variab
 /* Called for each use of a variable. If a property reads a global, warns of the locals of that
  * name, which may be declared before it. */
 void promela_warn_of_namesakes(struct promela_parser *, const struct promela_variable *);
-/* Warns if a comparison continues a chain, or the type of its variable decides it. */
+/* Reports a binary operator that continues a chain of comparisons. */
+void promela_check_chain(struct promela_parser *, const struct promela_expr *);
+/* Warns if the type of its variable decides a comparison. */
 void promela_warn_of_constant(struct promela_parser *, const struct promela_expr *);
 /* Warn of an mtype name where another type is declared: as the value of a variable (either may
  * be NULL), in == or !=, in a send, receive or poll, and as an argument of a resolved run. */

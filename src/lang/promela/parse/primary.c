@@ -26,7 +26,8 @@ static struct promela_expr *parse_number(struct promela_parser *p) {
   const int32_t kept = (int32_t)(uint32_t)(uint64_t)value;
   promela_advance(p);
   if (is_huge)
-    diag_warning(p->diag, token.position.span, "this number does not fit in 32 bits");
+    diag_add(p->diag, diag_refusal(p->model->is_tolerant), token.position.span,
+             "this number does not fit in 32 bits");
   else if (!fits)
     diag_warning(p->diag, token.position.span, "%lld does not fit in int: it becomes %d", value,
                  (int)kept);

@@ -18,6 +18,7 @@ static const struct {
 struct quantifier {
   enum ir_form_kind kind;
   struct promela_exprs copies;
+  bool has_values; /* the binder has some, even if their copies are constant */
   bool is_decided; /* by a constant copy, so that no later one is evaluated */
 };
 
@@ -88,10 +89,11 @@ static bool parse_body(struct promela_parser *p, const struct promela_copy *copy
     return false;
   if (copy->is_dry)
     return true;
+  q->has_values = true;
   if (!check_temporal(p, q->kind, copy->where, body))
     return false;
   struct promela_expr *e = operand_of(p, q->kind, copy->where, body);
-  if (promela_evaluate(e, PROMELA_NO_PID, &value)) {
+  if (promela_evaluate_noting(e, &value, &p->model->misfit)) {
     if ((value != 0) == (q->kind == IR_FORALL))
       return true;
     q->is_decided = q->kind < IR_COUNT_OF;
@@ -113,6 +115,19 @@ bool promela_at_quantifier(struct promela_parser *p, enum ir_form_kind *kind) {
     if (promela_at_binder(p, quantifiers[*kind].word))
       return true;
   return false;
+}
+
+/* The same text may be read several times, with other ranges. */
+static void note_asserted(struct promela_model *model, struct span span, bool has_values) {
+  for (uint32_t i = 0; i < model->asserted_ranges.n; i++) {
+    struct promela_asserted_range *r = &model->asserted_ranges.at[i];
+    if (span_contains(r->span, span) && span_contains(span, r->span)) {
+      r->has_values |= has_values;
+      return;
+    }
+  }
+  *ARENA_PUSH(model->arena, &model->asserted_ranges) =
+      (struct promela_asserted_range){span, has_values};
 }
 
 /* Line ends within a quantifier imply no semicolons, as within parentheses. */
@@ -139,5 +154,7 @@ struct promela_expr *promela_parse_quantifier(struct promela_parser *p,
   e = promela_with_form(p, e, kind, promela_show_part(p, first, NULL).shown);
   e->span = promela_span_from(p, begin);
   e->call = begin.call;
+  if (p->in_assertion)
+    note_asserted(p->model, e->span, q.has_values);
   return promela_check_height(p, e) ? e : NULL;
 }

@@ -1,10 +1,11 @@
-/* suspect.c - warnings about Promela that is valid, but probably not what its author meant.
+/* suspect.c - reports Promela that is valid, but probably not what its author meant.
  *
  * A local that hides a global leaves the global, which properties read, unchanged. An mtype
  * name is only a number, so it is accepted wherever a number is, and equals the names of other
  * subtypes that have the same one. A comparison with a constant result makes a property hold
- * whatever the model does. Each declaration or comparison gets at most one warning, also if it
- * is in an inline that is called several times.
+ * whatever the model does. Such text is refused, unless public models have it on purpose. Each
+ * declaration or comparison gets at most one message, also if it is in an inline that is called
+ * several times.
  */
 #include "lang/comparisons.h"
 #include "lang/promela/parse/parser.h"
@@ -15,7 +16,7 @@
 #define COMPARISON (UINT32_MAX - 1)
 
 /* True the first time that it is called for a declaration, or for one field of a channel,
- * unless these warnings are turned off. */
+ * unless these checks are turned off. */
 static bool is_new(struct promela_parser *p, struct span declaration, uint32_t field) {
   struct promela_model *model = p->model;
   if (model->no_suspects)
@@ -32,11 +33,27 @@ static bool is_new(struct promela_parser *p, struct span declaration, uint32_t f
 
 /* ---- loops ---- */
 
+bool promela_check_names_range(struct promela_parser *p, const struct promela_expr *first,
+                               const struct promela_expr *last) {
+  if (first->kind != PROMELA_CONST || last->kind != PROMELA_CONST || first->symbol == NULL ||
+      last->symbol == NULL || first->value <= last->value)
+    return true;
+  if (!is_new(p, first->span, UINT32_MAX))
+    return false;
+  diag_add(p->diag, diag_refusal(p->model->is_tolerant), first->span,
+           "this range has no values: '%s' is %d, and '%s' is %d", first->symbol->name,
+           first->value, last->symbol->name, last->value);
+  diag_hint(p->diag, "the names of an mtype are numbered backwards: write %s .. %s",
+            last->symbol->name, first->symbol->name);
+  return false;
+}
+
 /* In an inline, a range such as 0 .. n - 1 is meant to be empty in some calls. */
 void promela_warn_of_empty_range(struct promela_parser *p, const struct promela_stmt *stmt) {
   int32_t first, last;
   if (stmt->kind != PROMELA_FOR || !promela_fold(stmt->a, &first) ||
       !promela_fold(stmt->b, &last) || first <= last ||
+      !promela_check_names_range(p, stmt->a, stmt->b) ||
       (first - 1 == last && (stmt->has_arguments || stmt->values != NULL)) ||
       !is_new(p, stmt->span, UINT32_MAX))
     return;
@@ -51,8 +68,9 @@ void promela_warn_of_hiding(struct promela_parser *p, const struct promela_varia
                             const struct promela_variable *outer) {
   if (local->owner == NULL || outer->owner != NULL || !is_new(p, local->span, UINT32_MAX))
     return;
-  diag_warning(p->diag, local->span, "the %s '%s' hides the global variable of that name",
-               local->is_parameter ? "parameter" : "local variable", local->name);
+  diag_add(p->diag, diag_refusal(p->model->is_tolerant || local->is_parameter), local->span,
+           "the %s '%s' hides the global variable of that name",
+           local->is_parameter ? "parameter" : "local variable", local->name);
   diag_hint(p->diag, "%s",
             local->is_parameter ? "rename one of them"
                                 : "to use the global, remove this declaration; otherwise "
@@ -95,6 +113,12 @@ static bool is_chain(const struct promela_expr *e) {
   return is_order(e) ? is_order(e->a) : is_equality(e->a) && e->b->type.base != PROMELA_BIT;
 }
 
+/* A dry pass does not know the types. */
+void promela_check_chain(struct promela_parser *p, const struct promela_expr *e) {
+  if ((is_order(e) || (is_equality(e) && p->n_dry == 0)) && is_chain(e))
+    comparison_report_chain(p->diag, p->model->is_tolerant, e->span, "&&");
+}
+
 static bool differs_by_copy(const struct promela_expr *e) {
   return e != NULL && (e->is_bound || differs_by_copy(e->a) || differs_by_copy(e->b));
 }
@@ -110,10 +134,8 @@ void promela_warn_of_constant(struct promela_parser *p, const struct promela_exp
   struct comparison c = {.span = e->span, .op = promela_operator(e)};
   if (e->is_joint)
     return;
-  if (is_chain(e) && is_new(p, e->span, COMPARISON)) {
-    comparison_warn_chain(p->diag, e->span, "&&");
-    is_new(p, e->a->span, COMPARISON); /* its first link needs no warning of its own */
-  }
+  if (is_chain(e))
+    is_new(p, e->a->span, COMPARISON); /* its first link needs no message of its own */
   c.is_constant_first = promela_fold(e->a, &c.constant);
   const struct promela_expr *other = c.is_constant_first ? e->b : e->a;
   const struct promela_expr *number = c.is_constant_first ? e->a : e->b;
@@ -166,10 +188,11 @@ static bool is_number(const struct promela_type *type) {
          type->base == PROMELA_INT || type->base == PROMELA_UNSIGNED;
 }
 
-static void warn_of_name(struct promela_parser *p, const struct promela_expr *e,
-                         const char *target, const struct promela_type *type) {
-  diag_warning(p->diag, e->span, "'%s' is a name of %s, but %s is declared as %s",
-               e->symbol->name, set_name(p, e->symbol->mtype), target, type_name(p, type));
+static void report_name(struct promela_parser *p, const struct promela_expr *e,
+                        const char *target, const struct promela_type *type) {
+  diag_add(p->diag, diag_refusal(p->model->is_tolerant || is_number(type)), e->span,
+           "'%s' is a name of %s, but %s is declared as %s", e->symbol->name,
+           set_name(p, e->symbol->mtype), target, type_name(p, type));
 }
 
 void promela_warn_of_value(struct promela_parser *p, const struct promela_variable *target,
@@ -183,7 +206,7 @@ void promela_warn_of_value(struct promela_parser *p, const struct promela_variab
   if (!is_misplaced(value, &target->type) || is_number(&target->type) ||
       !is_new(p, target->span, 0))
     return;
-  warn_of_name(p, value, arena_printf(p->arena, "'%s'", target->name), &target->type);
+  report_name(p, value, arena_printf(p->arena, "'%s'", target->name), &target->type);
   diag_hint(p->diag, "here it is just the number %d", (int)value->symbol->value);
   diag_add(p->diag, DIAG_NOTE, target->span, "declared here");
 }
@@ -260,7 +283,7 @@ static void warn_of_field(struct promela_parser *p, const struct promela_variabl
   }
   if (!is_misplaced(value, type) || is_untyped(channel, type) || !is_new(p, channel->span, i))
     return;
-  warn_of_name(p, value, arena_printf(p->arena, "field %u of '%s'", i + 1, chan->name), type);
+  report_name(p, value, arena_printf(p->arena, "field %u of '%s'", i + 1, chan->name), type);
   hint_at_order(p, channel, values, value->symbol);
   diag_add(p->diag, DIAG_NOTE, channel->span, "declared here");
 }

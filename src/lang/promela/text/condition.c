@@ -6,6 +6,8 @@
  */
 #include "lang/promela/text/preprocess.h"
 
+#include "lang/comparisons.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -285,8 +287,15 @@ static int precedence_at(const struct reader *r) {
 /* binary: unary {operator binary}, for operators of at least this precedence */
 static struct value read_binary(struct reader *r, int precedence, bool evaluated) {
   struct value value = read_unary(r, evaluated);
+  bool was_order = false;
   for (int own; !r->pp->failed && (own = precedence_at(r)) >= precedence;) {
     const enum promela_token_kind kind = r->at->kind;
+    const bool is_order = ir_is_order(promela_binary_operator(kind));
+    if (was_order && is_order && r->pp->options.needs_defines) {
+      comparison_report_chain(r->pp->diag, false, r->at->position.span, "&&");
+      r->pp->failed = true;
+    }
+    was_order = is_order;
     r->at++;
     const bool decided = (kind == PROMELA_T_AND && value.number == 0) ||
                          (kind == PROMELA_T_OR && value.number != 0);

@@ -3,9 +3,9 @@
 #include "lang/promela/text/preprocess.h"
 
 #include "base/ascii.h"
+#include "lang/defines.h"
 
 #include <string.h>
-#include <strings.h>
 
 /* Defines the macro of -D NAME or -D NAME=VALUE. Returns NULL after an error. */
 static struct promela_macro *define_from_option(struct promela_preprocessor *pp,
@@ -87,27 +87,31 @@ static bool is_switch_of_pan(const struct promela_preprocessor *pp, const char *
   return false;
 }
 
-/* The macro, tested or defined, that an unused -D has in the wrong case, or NULL. A name that
- * is merely similar proves nothing: ALGO1 may stand for the #else of ALGO2. */
+/* The macro, tested or defined, of which an unused -D is a misspelling; or NULL. */
 static const char *intended_macro(struct promela_preprocessor *pp,
-                                  const struct promela_macro *macro) {
+                                  const struct promela_macro *macro, const char *define) {
   if (!pp->options.needs_defines || macro->is_mentioned || is_switch_of_pan(pp, macro->name))
     return NULL;
-  for (uint32_t i = 0; i < pp->tested.n; i++)
-    if (strcasecmp(pp->tested.at[i], macro->name) == 0 && !is_given(pp, pp->tested.at[i]))
-      return pp->tested.at[i];
-  for (uint32_t i = 0; i < pp->macros.n; i++)
-    if (strcasecmp(pp->macros.at[i]->name, macro->name) == 0 &&
-        !is_given(pp, pp->macros.at[i]->name))
-      return pp->macros.at[i]->name;
-  return NULL;
+  struct {
+    const char **at;
+    uint32_t n, capacity;
+  } names = {0};
+  for (uint32_t i = 0; i < pp->tested.n + pp->macros.n; i++) {
+    const char *name =
+        i < pp->tested.n ? pp->tested.at[i] : pp->macros.at[i - pp->tested.n]->name;
+    if (!is_given(pp, name))
+      *ARENA_PUSH(pp->arena, &names) = name;
+  }
+  return defines_intended(define, names.at, names.n);
 }
 
-static void warn_of_unused(struct promela_preprocessor *pp, const struct promela_macro *macro,
-                           const struct promela_tokens *out) {
+/* `index` is that of the macro among those of the command line. */
+static void report_unused(struct promela_preprocessor *pp, uint32_t index,
+                          const struct promela_tokens *out) {
+  const struct promela_macro *macro = pp->command_line[index];
   if (macro == NULL || macro->is_used)
     return;
-  const char *intended = intended_macro(pp, macro);
+  const char *intended = intended_macro(pp, macro, pp->options.define[index]);
   const char *other = intended != NULL ? intended : closest(pp, macro, out);
   const bool is_error = macro->is_fixed || intended != NULL;
   pp->failed |= is_error;
@@ -218,7 +222,7 @@ static bool preprocess(struct promela_preprocessor *pp, const struct source *sou
       continue;
     mark_later_uses(pp);
     for (uint32_t i = 0; i < options.n_defines; i++) {
-      warn_of_unused(pp, given[i], out);
+      report_unused(pp, i, out);
       if (options.needs_defines && given[i] != NULL && given[i]->removal.source != NULL) {
         promela_pp_report_override(pp, i, given[i]->removal, "undefined before its first use");
         diag_hint(pp->diag, "leave out the #undef");
