@@ -56,6 +56,7 @@ struct ir_model {
   bool end_needs_empty; /* a valid end needs empty channels */
   bool uses_priority;   /* only executable processes of the highest priority move */
   bool uses_last;
+  bool has_accept_label; /* in the text of a process, even if it marks no location */
   bool forbids_overflow; /* a value that does not fit is a model error */
   struct span misfit;    /* the first constant that the front end has wrapped, if any */
   struct span priority_use, last_use,
@@ -118,7 +119,7 @@ struct ir_model {
   struct {
     struct span *at;
     uint32_t n, capacity;
-  } empty_ranges; /* those of the quantifiers in assertions that never have a value */
+  } empty_ranges; /* the assertions, and quantifiers in them, whose binders have no values */
   struct ir_names unselected; /* claims in the text that were not loaded */
   uint32_t claim_start;       /* see ts_notes */
   unsigned revised;           /* enum ir_revision: those that would change this model */

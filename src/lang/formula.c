@@ -219,7 +219,8 @@ static bool automaton_claim(struct arena *arena, struct diag *diag, const struct
                           .name = source->name,
                           .alias = source->name,
                           .n_atoms = hoa->n_atoms,
-                          .stutter_invariant = hoa->stutter_invariant};
+                          .stutter_invariant = hoa->stutter_invariant,
+                          .declares_invariance = hoa->declares_invariance};
   ltl_claim_from_buchi(hoa->buchi, claim);
   return true;
 }

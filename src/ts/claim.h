@@ -137,7 +137,8 @@ struct claim {
    * says whether p holds for standing still. An event that violates p leads to an error state
    * too. */
   bool is_of_steps;
-  bool stutter_invariant; /* repeating a letter never affects acceptance */
+  bool stutter_invariant;   /* repeating a letter never affects acceptance */
+  bool declares_invariance; /* its file says so, which earlier releases took on trust */
   /* If the claim may count steps: a claim with the same atoms that accepts each run which
    * differs from an accepted one only in repeated letters; or NULL. A reduced search that finds
    * no error with it proves this claim. Its errors prove nothing. */

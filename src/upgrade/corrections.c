@@ -267,10 +267,9 @@ static bool has_priority_in_option(const struct saved_search *s) {
   return false;
 }
 
-/* Its file may have declared it stutter-invariant. */
-static bool has_counting_automaton(const struct saved_search *s) {
-  for (uint32_t i = 0; s->has_claim && i < s->shape->n_claims; i++)
-    if (s->shape->claim[i].kind == CLAIM_AUTOMATON && !s->shape->claim[i].stutter_invariant)
+static bool has_trusted_automaton(const struct saved_search *s) {
+  for (uint32_t i = 0; i < s->shape->n_claims; i++)
+    if (s->shape->claim[i].declares_invariance && !s->shape->claim[i].stutter_invariant)
       return true;
   return false;
 }
@@ -330,8 +329,9 @@ static const struct correction corrections[] = {
     {MODEL, 0, ALWAYS, "its rules for embedded C", .search = has_untested_c},
     {MODEL, 0, ALWAYS, "its rules for 'initially'", .revision = IR_REVISION_8,
      .search = has_failing_setup},
+    {MODEL, 0, ALWAYS, "an automaton that declares stutter invariance",
+     .revision = IR_REVISION_8, .search = has_trusted_automaton},
     {CONFIRMED, 0, .revision = IR_REVISION_7},
-    {CONFIRMED, 0, .revision = IR_REVISION_8},
 
     {SEARCH, 17, POR, POR_WITH "a claim", .search = has_claim},
     {SEARCH, 17, POR, POR_WITH "'xr' or 'xs'", .search = has_exclusive},
@@ -370,8 +370,6 @@ static const struct correction corrections[] = {
      .search = shares_synchronously},
     {SEARCH, 25, POR, POR_WITH "'run' and a rendezvous in one step", .search = meets_started},
     {SEARCH, 25, ALWAYS, "statement merging with priorities", .search = may_stall},
-    {SEARCH, 0, REDUCED, "reductions with an automaton that may count steps",
-     .revision = IR_REVISION_8, .search = has_counting_automaton},
 };
 
 static bool affects_process(const struct correction *c, const struct ir_process *p) {

@@ -115,8 +115,7 @@ void old_checkpoint_put_stage(struct checkpoint_stage *stage, struct sink *sink)
 
 /* A constant that overflows is accepted only from a checkpoint whose writer has missed it. */
 bool old_checkpoint_has_old_rules(const struct ir_model *model, const struct ts_shape *shape) {
-  const unsigned labels = (ts_notes(shape)->has_accepting ? IR_REVISION_7 : 0u) |
-                          (ts_notes(shape)->has_progress ? IR_REVISION_8 : 0u);
+  const unsigned labels = ts_notes(shape)->has_accepting ? IR_REVISION_7 : 0;
   return model != NULL && (((model->revised | labels) & model->legacy.unrevised) != 0 ||
                            (model->forbids_overflow && model->misfit.source != NULL));
 }

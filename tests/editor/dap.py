@@ -163,6 +163,7 @@ def check_names_mean_the_locals_of_the_frame(t):
         t,
         "byte z = 7;\ninit { byte y = 2; y++; assert(false) }\n"
         "active proctype P() { byte z = 3; { byte b = 1; b++ };\n{ byte b = 2; b++ } }\n",
+        "m.pml", "--warn", "no-suspect",
     )
     d.launch(model="m.pml")
     assert [d.value(text) for text in ("y", "y + z", "P[1]:z")] == ["3", "10", "3"]

@@ -25,8 +25,8 @@ byte step = 1;
 inline push(p) {
   c!req, p.key + mine
 }
-active proctype P() {
-  byte mine, step;
+active proctype P(byte step) {
+  byte mine;
   DECLARE;
   BUMP(mine);
 again:
@@ -340,7 +340,7 @@ DEFINITIONS = [  # line, word, its occurrence there: the files and lines of its 
     (8, "p", 0, [("m.pml", 7)]),
     (8, "mine", 0, [("m.pml", 11), ("m.pml", 20)]),
     (2, "v", 1, [("m.pml", 2)]),
-    (2, "step", 0, [("m.pml", 11)]),
+    (2, "step", 0, [("m.pml", 10)]),
     (13, "BUMP", 0, [("m.pml", 2)]),
     (13, "mine", 0, [("m.pml", 11)]),
     (15, "push", 0, [("m.pml", 7)]),

@@ -15,6 +15,7 @@ import concurrent.futures
 import json
 import os
 import random
+import re
 import subprocess
 import sys
 
@@ -27,6 +28,14 @@ import sample  # noqa: E402
 MOST_STATES = 1000
 BINARY = ["+", "-", "*", "&", "|", "^", "==", "!=", "<", "<=", ">", ">=", "and", "or", "&&", "||",
           "imply"]
+
+
+def has_chain(text):
+    """True if two ordering comparisons follow each other outside parentheses, which Cairn refuses."""
+    while (flat := re.sub(r"\([^()]*\)", "x", text)) != text:
+        text = flat
+    parts = re.split(r" (?:[=!]=|&&?|\|\|?|\^|and|or|imply) ", text)
+    return any(len(re.findall(r" [<>]=? ", part)) > 1 for part in parts)
 
 
 class Maker:
@@ -87,8 +96,8 @@ class Maker:
                 right = self.leaf(p)
             text = "%s %s %s" % (self.expr(p, depth - 1), op, right)
         else:
-            text = "%s %s %s" % (self.expr(p, depth - 1), r.choice(BINARY),
-                                 self.expr(p, depth - 1))
+            parts = (self.expr(p, depth - 1), r.choice(BINARY), self.expr(p, depth - 1))
+            text = ("(%s) %s (%s)" if has_chain(" ".join(parts)) else "%s %s %s") % parts
         return "(%s)" % text if r.random() < 0.5 else text
 
     def small(self, p):

@@ -70,9 +70,9 @@ static const char *refuse_vacuous(const struct plan *p, uint32_t n_claims) {
            "use "
            "--ltl";
   if (p->config->properties.named == OPTIONS_ACCEPTANCE && n_claims == 0 &&
-      shape->n_unchecked == 0 && !p->loaded->how.is_tolerant)
-    return "--property acceptance: the model has no claim, and no process can stop at a label "
-           "accept: add one, or use --ltl";
+      shape->n_unchecked == 0 && !p->loaded->model->has_accept_label &&
+      !p->loaded->how.is_tolerant)
+    return "--property acceptance: the model has no claim and no label 'accept': use --ltl";
   return NULL;
 }
 

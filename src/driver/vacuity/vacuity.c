@@ -145,7 +145,7 @@ static void find_empty_ranges(struct findings *f, uint32_t task) {
   for (uint32_t i = 0; m != NULL && i < m->empty_ranges.n; i++)
     add(f, (struct outcome_finding){
                OUTCOME_ASSERTION, task,
-               arena_printf(f->l->arena, "in an assertion, '%s' ranges over no values",
+               arena_printf(f->l->arena, "'%s' asserts nothing: its range has no values",
                             source_squeeze(f->l->arena, m->empty_ranges.at[i], TEXT_WIDTH)),
                ir_position(m->empty_ranges.at[i])});
 }

@@ -85,7 +85,7 @@ struct reader {
   uint32_t n_states;        /* from States:, or UINT32_MAX */
   uint32_t highest;         /* the highest state number seen, plus 1 */
   struct hoa_token stutter; /* where the file declares stutter invariance */
-  bool has_acceptance, has_atoms, declares_invariance;
+  bool has_acceptance, has_atoms;
 };
 
 /* ---- labels ---- */
@@ -462,7 +462,7 @@ static bool read_properties(struct reader *r) {
   while (r->text.token.kind == HOA_T_NAME) {
     const bool stutter = hoa_text_at(&r->text, "stutter-invariant");
     const struct hoa_token word = hoa_text_take(&r->text);
-    r->declares_invariance |= stutter;
+    r->hoa->declares_invariance |= stutter;
     if (stutter)
       r->stutter = word;
   }
@@ -664,7 +664,7 @@ static uint32_t initial_state(struct reader *r, uint32_t *n_states) {
 static bool check_stutter(struct reader *r) {
   struct hoa *hoa = r->hoa;
   const enum stutter is = stutter_of(hoa->buchi);
-  if (r->declares_invariance && is == STUTTER_SENSITIVE)
+  if (hoa->declares_invariance && is == STUTTER_SENSITIVE)
     return hoa_text_error_at(&r->text, r->stutter,
                              "the automaton is not stutter-invariant: leave this word out");
   hoa->stutter_invariant = is == STUTTER_INVARIANT;

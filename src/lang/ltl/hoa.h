@@ -14,6 +14,7 @@ struct hoa {
   struct buchi *buchi;
   const char *name;       /* from the header; "" if there is none */
   bool stutter_invariant; /* false also if that cannot be decided */
+  bool declares_invariance;
   uint32_t n_atoms;
   const char *atom[LTL_ATOMS];
   struct span position[LTL_ATOMS];

@@ -6,7 +6,8 @@
 
 /* Reports that `[] p -> q` is parsed as `([] p) -> q`, since `[] (p -> q)` is usually meant.
  * `left` is the span of `[] p`, which may also be an operand of && or || on the left side. A p
- * with `<>` is no mistake: `[] <> a -> q` and `[] (a -> <> b) -> q` assume fairness. */
+ * with `<>` is no mistake: `[] <> a -> q` and `[] (a -> <> b) -> q` assume fairness. Nor
+ * is `[] ([] p -> <> q)`, a usual form of weak fairness. */
 void ltl_report_implication(struct diag *, bool is_tolerant, struct span implication,
                             struct span left);
 

@@ -561,6 +561,9 @@ static bool check_implications(const struct parser *p, const struct ltl_node *f)
   const bool is_tolerant = p->reader == NULL || !p->reader->refuses_slips;
   if (f == NULL)
     return true;
+  if (f->op == LTL_ALWAYS && f->a->op == LTL_IMPLIES && f->a->a->op == LTL_ALWAYS &&
+      f->a->b->op == LTL_EVENTUALLY)
+    return check_implications(p, f->a->a) && check_implications(p, f->a->b);
   const struct ltl_node *always = f->op == LTL_IMPLIES ? find_bare_always(f->a) : NULL;
   if (always != NULL)
     ltl_report_implication(p->diag, is_tolerant, f->span, always->span);

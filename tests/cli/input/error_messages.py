@@ -69,16 +69,20 @@ def check_bench_shows_the_whole_error(t):
     assert "exit status 1:\n  error: the cause\n  1\n" in said and len(said) < 20000, said[:300]
 
 
-def warnings(t, text, *words):
+def warnings(t, text, *words, severity="warning"):
     done = t.run("check", "--diagnostics", "json", *words, t.file("m.pml", text + "\n"), status=None)
-    assert done.returncode in (0, 1), done
+    assert done.returncode in ((2,) if severity == "error" else (0, 1)), done
     said = [json.loads(line) for line in done.stderr.splitlines() if line.startswith("{")]
-    return [d["message"] for d in said if d["severity"] == "warning" and "does not fit" not in d["message"]]
+    return [d["message"] for d in said if d["severity"] == severity and "does not fit" not in d["message"]]
+
+
+def errors(t, text, *words):
+    return warnings(t, text, *words, severity="error")
 
 
 def check_a_local_hides_a_global(t):
     hides = " 'g' hides the global variable of that name"
-    assert warnings(t, "bool g; active proctype P() { bool g; g = true }") == ["the local variable" + hides]
+    assert errors(t, "bool g; active proctype P() { bool g; g = true }") == ["the local variable" + hides]
     assert warnings(t, "byte g; proctype P(byte g) { g++ } init { run P(1) }") == ["the parameter" + hides]
     assert warnings(t, "byte g; inline f() { byte g; g++ } init { f(); f() }") == ["the local variable" + hides]
     assert not warnings(t, "typedef T { byte g }; byte g; init { byte l; { byte l; l++ } } "
@@ -91,7 +95,7 @@ def check_a_property_reads_a_global_that_is_declared_later(t):
     for text, words in [(late + "ltl { <> g && [] (g || !g) }", []), (late + "never { do :: !g od }", []),
                         (late, ["--invariant", "!g"]), (late, ["--ltl", "<> g"]), (late, ["--reachable", "g"]),
                         ("bool g; active proctype P() { bool g; g = true }", ["--invariant", "!g"])]:
-        assert warnings(t, text, *words) == hides, (text, words)
+        assert errors(t, text, *words) == hides, (text, words)
         assert not warnings(t, text, *words, "--warn", "no-suspect")
     assert not warnings(t, late + "init { g = true }")
 
@@ -122,13 +126,14 @@ def check_an_mtype_name_in_another_type(t):
             ("bool i = A; i++", "'A' is a name of mtype", "'i'", "bool"),
             ("fruit == B", "'B' is a name of mtype", "'fruit'", "mtype:f"),
             ("run P(A, B)", "'B' is a name of mtype", "'b'", "bit")]:
-        assert warnings(t, head + f"init {{ {body} }}") == [f"{name}, but {target} is declared as {declared}"], body
+        messages = warnings if declared == "byte" else errors
+        assert messages(t, head + f"init {{ {body} }}") == [f"{name}, but {target} is declared as {declared}"], body
     assert not warnings(t, head + "init { c!A, n; c?B, n; d!X; e!s, A; e!A, 1, 2, B; "
                                   "m = A; fruit = Y; m != B; s.m = A; run P(A, 1) }")
     plain = "mtype = { A, B }; mtype m; chan c = [1] of { byte }, d = [1] of { chan }; byte n; bit b; "
     plain += "init { c!A; d!A; c?n; n == B; n = A; %s }"
     assert not warnings(t, plain % "skip")
-    assert warnings(t, plain % "b = A") == ["'A' is a name of mtype, but 'b' is declared as bit"]
+    assert errors(t, plain % "b = A") == ["'A' is a name of mtype, but 'b' is declared as bit"]
 
 
 def check_a_trail_of_a_search_with_predecessors_replays(t):

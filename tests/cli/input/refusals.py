@@ -46,6 +46,99 @@ def check_a_resumed_search_checks_accept_labels(t):
     assert t.check("m.pml", "--resume", "m.ckpt", status=1)["error"]["kind"] == "acceptance-cycle"
 
 
+def check_progress_labels_by_default(t):
+    t.file("m.pml", "bit x; active proctype P() { do :: x = 0 :: x = 1; progress: x = 0 od }\nltl fine { [] (x < 2) }")
+    for words in [], ["--ltl", "[] (x < 3)"], ["--plan", "none"], ["--reduce", "auto"], ["--spin"]:
+        assert t.check("m.pml", *words, status=1)["error"]["kind"] == "nonprogress-cycle", words
+        t.run("trail", "m.pml", "m.trail")
+    for words in ["--claim", "fine"], ["--claim", "none"], ["--property", "safety"]:
+        assert "labels 'progress'" in t.run("check", "m.pml", *words).stdout, words
+    assert "errors: 0" in t.run("spin", "-run", "m.pml").stdout
+    t.run("check", t.file("m.pml", "init { do :: skip od; progress: skip }"), status=1)
+    t.run("check", t.file("m.pml", "proctype Unused() { progress: skip } init { do :: skip od }"))
+
+
+def check_a_violated_label_gives_its_name_as_the_reason(t):
+    for word, named, body in [("accept", "acceptance", "accepted: do :: skip od"),
+                              ("progress", "progress", "progressed: skip; do :: skip od")]:
+        t.file("m.pml", f"init {{ {body} }}")
+        said = t.run("check", "m.pml", status=1).stdout
+        assert f"a label begins with '{word}'" in said and "rename the label, or give --property safety" in said, said
+        assert "rename" not in t.run("check", "m.pml", "--property", named, status=1).stdout
+    assert "rename" not in t.run("check", t.file("m.dve", HOUSE % "accept ringing;"), status=1).stdout
+
+
+def check_a_failure_of_initially_violates_no_formula(t):
+    model = "byte n; initially { select (n : 0 .. 2); %s } init { skip } ltl low { [] (n != 1) }"
+    for rest, says in [("n != 1", "blocks"), ("assert(n != 1)", "assertion"), ("do :: n != 1 -> break :: else od", "ends"),
+                       ("do :: n == 1 -> if :: skip :: skip fi :: else -> break od", "ends")]:
+        t.file("m.pml", model % rest)
+        for words in [], ["--claim", "low"], ["--ltl", "n != 1"], ["--claim", "low", "--engine", "symbolic"]:
+            said = t.run("check", "m.pml", "-q", *words, status=1).stdout
+            assert said.startswith("violated: model error") and says in said and "does not hold" not in said, said
+    t.run("check", t.file("m.pml", model % "do :: n = 1 - n % 2 :: n != 1 -> break od"))
+
+
+def check_always_before_an_implication(t):
+    model = "#define STABLE [] p\nbit p, q; let stable = [] p; init { p = 1; q = 1 }\n"
+    for formula in ["[] p -> <> q", "always (p) implies q", "[] p && q -> q", "<> q && ([] p -> q)", "[] ([] p -> X q)",
+                    "<> p && [] p -> q", "forall (i : 0 .. 1) { [] (p == i) -> <> q }"]:
+        t.error("check", t.file("m.pml", model), "--ltl", formula, says="binds more tightly")
+        t.error("check", t.file("m.pml", f"{model}ltl slip {{ {formula} }} ltl fine {{ <> q }}"), says="binds more tightly")
+        t.run("check", "m.pml", "--claim", "fine")
+        t.run("check", "m.pml", "--property", "safety")
+    for formula in ["([] p) -> q", "[] <> p -> [] <> q", "[] (p -> <> q) -> <> q", "[] ([] p -> <> q)", "stable -> q",
+                    "STABLE -> q"]:
+        assert "tightly" not in t.run("check", t.file("m.pml", f"{model}ltl {{ {formula} }}")).stderr, formula
+        assert "tightly" not in t.run("check", t.file("m.pml", model), "--ltl", formula.replace("STABLE", "(STABLE)")).stderr
+    t.error("check", t.file("m.dve", HOUSE % ""), "--ltl", "[] alarm -> <> door", says="binds more tightly")
+    t.error("check", t.file("n.pnml", NET), "--ltl", "[] q > 0 -> <> q == 0", says="binds more tightly")
+
+
+def check_chained_comparisons(t):
+    head = "byte x = 9, y, a[2];\n"
+    for text in ["init { assert(0 <= x <= 3) }", "init { a[3 > x > 0] = 1 }", "init { byte z = 0 < x < 3 }",
+                 "init { assert(x == y == 0 || true) }", "let low(n) = 0 <= n <= 3; init { assert(low(9)) }",
+                 "init { each (i : 0 .. 5 where 1 < i < 4) { skip } }", "#if 0 < 5 < 3\n#endif\ninit { skip }"]:
+        t.error("check", t.file("m.pml", head + text), "--warn", "no-suspect", says="write a <= x && x <= b")
+    t.file("m.pml", head + "init { assert((0 <= x) <= 3 && (x > 0 == y < 1)) }")
+    t.run("check", "m.pml")
+    for option, text in ("--invariant", "0 <= x <= 3"), ("--reachable", "0 <= x <= 3"), ("--ltl", "[] (0 <= x <= 3)"):
+        t.error("check", "m.pml", option, text, says="do not chain")
+    t.error("check", t.file("m.dve", HOUSE % "assert quiet: 0 <= door <= 3;"), says="write a <= x and x <= b")
+    t.run("check", t.file("m.dve", HOUSE % "assert quiet: (0 <= door) <= 3;"))
+
+
+def check_misspelt_macros(t):
+    t.file("m.pml", "#define USERS 1\n#ifdef ALGO2\n#endif\n#ifdef FIXED\n#endif\nbyte level; init { level = USERS }")
+    for define, meant in ("USER=2", "USERS"), ("UESRS=2", "USERS"), ("FIX", "FIXED"), ("ALGO1=3", "ALGO2"):
+        t.error("check", "m.pml", "-D", define, says=f"did you mean '{meant}'?")
+    for define in "ALGO1", "levels", "OTHER=1":
+        assert "warning: -D" in t.run("check", "m.pml", "-D", define).stderr, define
+
+
+def check_numbers_that_an_index_can_have(t):
+    model = "bit b; active [2] proctype L() { b = 1 } active [2] proctype U() { byte i = 1 - _pid, k = i; k = 2; cs: %s }"
+    for index in "1 - _pid", "(_pid + 1) % 2", "i", "b", "k % 2", "_pid + 2":
+        t.error("check", t.file("m.pml", model % f"printf(\"%d\", U[{index}]@cs)"), says="'U' can only have 2 and 3")
+    for index in "5 - _pid", "_pid + 1", "k", "b + 1", "(b -> 2 : 0)":
+        t.run("check", t.file("m.pml", model % f"printf(\"%d\", U[{index}]@cs)"))
+    t.error("check", "m.pml", "--invariant", "U[b]:k == 0", says="process b is never one of 'U'")
+
+
+def check_spin_keeps_its_reading_of_a_slip(t):
+    for text, says in [("bit p = 1; init { p = 0 } ltl { [] p -> <> (p == 0) }", "binds more tightly"),
+                       ("byte x = 9; init { assert(0 <= x <= 3) }", "do not chain"),
+                       ("init { skip } active proctype U() { cs: assert(!U[1 - _pid]@cs) }", "never one of"),
+                       ("chan q = [1] of { byte }; init { q!7; assert(q[0] != 7) }", "selects no message"),
+                       ("typedef T { chan q = [1] of { bit } }; T s; init { s.q[0]!1 }", "selects no message"),
+                       ("mtype = { A, B }; byte i; init { for (i : A .. B) { assert(false) } }", "write B .. A"),
+                       ("byte x; init { if :: x == 0 -> x++; else -> x-- fi }", "not the first statement"),
+                       ("int x; init { x = 99999999999 }", "does not fit in 32 bits")]:
+        t.error("check", t.file("m.pml", text), says=says)
+        assert "errors: 0" in t.run("spin", "-run", "m.pml").stdout, text
+
+
 def check_a_line_that_is_not_run(t):
     for line in ["/* The size that we ship. cairn test: -D A */", "// cairn tests: -D A", "# cairn-test: -D A",
                  "/* cairn test: -D A */ /* and cairn test: -D B */", "/* see cairn test: -D B */ // cairn test: -D A"]:

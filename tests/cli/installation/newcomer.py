@@ -91,10 +91,11 @@ def check_help(t):
 
 
 def check_a_name_that_is_never_used(t):
-    """-D: a warning with a similar name; none if the model asks about it; an error if the model overrides it."""
+    """-D: a warning, but none if the model asks about it; an error if it is misspelt, or the model overrides it."""
     t.file("n.pml", "#ifdef FORGET\n#endif\n#ifndef N\n#define N 3\n#endif\n#define M 3\n#undef K\nbyte x; active proctype P() { x = N }\n")
-    said = t.run("check", "-D", "FORGT", "n.pml").stderr
-    assert "warning: -D FORGT has no effect: the model never uses the name\nhint: did you mean 'FORGET'?" in said, said
+    assert "warning: -D OTHER has no effect" in t.run("check", "-D", "OTHER", "n.pml").stderr
+    said = t.run("check", "-D", "FORGT", "n.pml", status=2).stderr
+    assert "error: -D FORGT has no effect: the model never uses the name\nhint: did you mean 'FORGET'?" in said, said
     assert t.run("check", "-D", "FORGET", "-D", "N=2", "n.pml").stderr == ""
     t.error("check", "-D", "K", "n.pml", says="'K' is undefined before its first use")
     t.error("check", "-D", "M=4", "n.pml", says="'M' is redefined: this overrides -D M=4")

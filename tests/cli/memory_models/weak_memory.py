@@ -362,8 +362,8 @@ def check_only_a_clear_exchange_is_a_sure_lock(t):
 
 def check_a_role_without_effect_warns_and_channels_are_listed_as_fences(t):
     t.file("m.pml", "bit x, y; chan log = [2] of { bit };\nactive [2] proctype P() { x = 1; log!y; x }\n")
-    done = t.run("check", "m.pml", *TSO, "--delayed", "log,y")
-    assert "--delayed log has no effect: messages are never delayed" in done.stderr, done.stderr
+    t.error("check", "m.pml", *TSO, "--delayed", "log,y", says="--delayed log has no effect: messages are never")
+    done = t.run("check", "m.pml", *TSO, "--delayed", "y")
     assert "--delayed y has no effect: no process but init stores it" in done.stderr
     assert "fence(); and every send and receive\n" in done.stdout
 

@@ -38,15 +38,16 @@ def check_stutter_invariance(t):
 
 
 def check_files_are_read_again(t):
+    """Only a deterministic automaton shows again that it is stutter-invariant."""
     for words in [[], ["--degeneralise"], ["--negate"]]:
         written = t.run("automaton", "--format", "hoa", RESPONSE + " && [] <> q", *words).stdout
         t.file("a.hoa", written)
         again = t.run("automaton", "--format", "hoa", "a.hoa").stdout
-        assert again == written, again
+        assert again == (written if " deterministic" in written else written.replace(" stutter-invariant", "")), again
 
 
 def check_files_say_whether_they_are_stutter_invariant(t):
-    """Of a deterministic automaton this is found out, so that a file cannot say what is wrong; of others it is believed."""
+    """Of a deterministic automaton this is found out. What the file of another one says counts for nothing."""
     def read(formula, said, **how):
         text = t.run("automaton", "--format", "hoa", formula).stdout.replace(" stutter-invariant", "")
         t.file("a.hoa", text.replace(" explicit-labels", " explicit-labels" + (" stutter-invariant" if said else "")))
@@ -58,7 +59,7 @@ def check_files_say_whether_they_are_stutter_invariant(t):
         assert "stutter-invariant" not in read(formula, False).stdout
         assert "the automaton is not stutter-invariant: leave this word out" in read(formula, True, status=2).stderr
     for said in [False, True]:
-        assert ("stutter-invariant" in read("<> (p && X p)", said).stdout) == said
+        assert "stutter-invariant" not in read("<> (p && X p)", said).stdout
 
 
 @large

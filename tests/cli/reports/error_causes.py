@@ -169,8 +169,8 @@ def check_values_that_do_not_fit(t):
             ("chan c; byte x; active proctype p() { x = len(c) }", "c is 0"),
             ("chan c[2] = [1] of { byte }; byte x = 3; active proctype p() { c[x]!1 }", "the index x is 3"),
             ("byte x = 3; active proctype p() priority 5 { x = 250; set_priority(_pid, x + 10) }", "x + 10 is 260 (x = 250)"),
-            ("byte x = 2; proctype q() { byte y; false } active proctype p() { x = q[x]:y }", "there is no process 2 (x = 2)"),
-            ("byte x; proctype q() { byte y; false } active proctype p() { x = q[x]:y }", "process 0 (x = 0) is p")]:
+            ("byte x = 2; proctype q() { byte y; false } active proctype p() { x = q[x]:y; run q() }", "there is no process 2 (x = 2)"),
+            ("byte x; proctype q() { byte y; false } active proctype p() { x = q[x]:y; run q() }", "process 0 (x = 0) is p")]:
         t.file("m.pml", text + "\n")
         answer = t.check("m.pml", status=1)
         assert answer["error"]["kind"] == "model-error" and answer["error"]["values"] == values, (text, answer["error"])

@@ -84,8 +84,7 @@ def check_charts(t):
 def check_constant_comparisons(t):
     head = "#define K 1\nbyte b; short s; bit f, g; int i; unsigned u : 3; typedef R { byte k }; R r[2];\n"
     for statement, says in [
-            ("assert(0 <= b <= 5)", "do not chain"), ("(b < s < i) || true", "do not chain"),
-            ("assert(b == s == b || true)", "do not chain"), ("assert((b < s) <= f)", None),
+            ("assert((b < s) <= f)", None),
             ("assert(f == g == f || true)", None), ("assert(b >= 0)", "always true"),
             ("assert(0 <= r[1].k)", "always true"),
             ("assert(b < 256)", "0 to 255"), ("assert(f <= K)", "0 to 1"), ("b != -1", "always true"),
@@ -95,10 +94,10 @@ def check_constant_comparisons(t):
         said = t.run("check", "m.pml").stderr
         assert said == "" if says is None else said.count("warning:") == 1 and says in said, (statement, said)
         assert t.run("check", "m.pml", "--warn", "no-suspect").stderr == ""
-    for more in [["--invariant", "b >= 0"], ["--ltl", "[] (0 <= b <= 5)"]]:
+    for more in [["--invariant", "b >= 0"], ["--ltl", "[] (0 <= b)"]]:
         assert t.run("check", t.file("m.pml", head + "init { b++ }"), *more).stderr.count("warning:") == 1, more
     dve = "byte b; process P { state s; init s; assert s: %s; trans s -> s { guard b >= 0; }; } system async;"
-    for condition, n in [("0 <= b <= 5", 1), ("b != -1", 1), ("b >= 0", 1), ("b < 5", 0)]:
+    for condition, n in [("b != -1", 1), ("b >= 0", 1), ("b < 5", 0)]:
         assert t.run("check", t.file("m.dve", dve % condition)).stderr.count("warning:") == n, condition
 
 

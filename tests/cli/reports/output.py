@@ -182,7 +182,7 @@ ltl q { [] (x < 3) }
 active proctype P() { accept: do :: x == 0 -> x = 1; ok() :: x == 1 -> progress: x = 0; ok(); assert(true) od }
 """)
     labels = "labels 'accept' (--property acceptance), labels 'progress' (--property progress)"
-    assert lines_of(t, "m.pml", status=1) == [None, "labels 'progress' (--property progress)"]
+    assert lines_of(t, "m.pml", status=1) == [None, None]
     t.file("once.pml", "active proctype P() { accept: skip }\nltl p { <> true }")
     assert lines_of(t, "once.pml") == ["deadlocks (invalid end states), ltl p, a label 'accept', model errors", None]
     assert lines_of(t, "--claim", "p", "m.pml") == ["ltl p",

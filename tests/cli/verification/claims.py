@@ -670,7 +670,8 @@ def check_labels(t):
     t.run("trail", "m.pml", "m.trail")
     t.file("m.pml", "active proctype P() { progress: do :: skip od }\n")
     assert t.check("--property", "progress", "m.pml")["verdict"] == "verified"
-    assert t.check("--property", "acceptance", "m.pml")["verdict"] == "verified"
+    t.error("check", "--property", "acceptance", "m.pml", says="no claim and no label 'accept'")
+    assert "has no effect" in t.run("check", "--property", "acceptance,progress", "m.pml").stderr
 
 
 def check_what_no_model_says_is_not_verified(t):
@@ -778,7 +779,8 @@ def check_what_only_formulas_ask(t):
                              ("<> [] np_", "violated"), ("[] (_last == 0)", "violated"), ("[] (np_ || x == 0)", "violated"),
                              ("[] (_last == 1 -> x < 2)", "verified")]:
         t.file("m.pml", NAMED)
-        assert t.check("--ltl", formula, "m.pml", status=int(verdict == "violated"))["verdict"] == verdict, formula
+        answer = t.check("--ltl", formula, "--claim", "none", "m.pml", status=int(verdict == "violated"))
+        assert answer["verdict"] == verdict, formula
         t.file("m.pml", NAMED + "ltl f { %s }\n" % formula)
         assert t.check("--claim", "f", "m.pml", status=int(verdict == "violated"))["verdict"] == verdict, formula
     t.file("m.pml", NAMED)

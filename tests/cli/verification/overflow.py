@@ -23,6 +23,21 @@ def notes(answer):
     return [note["message"] for note in answer["notes"]]
 
 
+def check_constants_that_the_parser_folds(t):
+    wraps = "65536 * 65536 + 1"
+    for text in [process("skip", f"byte a[{wraps}];"), process("skip", f"chan c = [{wraps}] of {{ bit }};"),
+                 f"active [{wraps}] proctype P() {{ skip }}", process(f"each (i : 0 .. {wraps}) {{ skip }}"),
+                 process(f"each (i : 0 .. 1 where i < {wraps}) {{ skip }}"),
+                 process("assert(forall (i : 1 .. 2) { i * 2000000000 != 7 })"),
+                 process("assert(twice(2000000000) != 7)", "let twice(n) = 2 * n;"),
+                 process(f"assert(same({wraps}))", "let same(n) = n;")]:
+        t.error("check", t.file("m.pml", text), *FORBID, says="this constant overflows")
+        t.run("check", "m.pml")
+    t.file("m.pml", process("x = mask(40)", "int x; let mask(i) = (i < 31 -> 1 << i : 0); let twice(n) = 2 * n;"))
+    t.run("check", "m.pml", *FORBID)
+    t.error("check", "m.pml", *FORBID, "--invariant", "x != twice(2000000000)", says="this constant overflows")
+
+
 def check_a_proof_mentions_a_wrap(t):
     out = t.run("check", t.file("m.pml", WITHDRAWALS)).stdout.splitlines()
     assert out[0].startswith("verified") and out[1] == "note: balance wraps around: -1 becomes 255 (m.pml:2)", out

@@ -136,9 +136,40 @@ def check_reductions_keep_the_conditions(t):
         assert findings(t, "m.pml", text, "--plan-after", "1", "--reduce", reduction) == [], reduction
 
 
+def check_properties_of_steps(t):
+    t.file("m.pml", "byte x; bool on; active proctype P() { do :: x = (x + 1) % 3 od }")
+    for formula, status, says in [("[] (on -> x >= old(x))", 1, "the premise 'on' is never true"),
+                                  ("[] (on && x != old(x) -> x == 9)", 1, "'on' is never true"),
+                                  ("[] (x == 1 -> x >= old(x))", 0, ""), ("[] (x + 2 >= old(x))", 0, ""),
+                                  ("[] (x > 5 + old(x) -> on)", 3, "could not test"),
+                                  ("[] (old(on) -> x == 9)", 3, "could not test")]:
+        assert says in t.run("check", "m.pml", "--ltl", formula, "--fail-vacuous", "-q", status=status).stderr, formula
+        t.run("check", "m.pml", "--ltl", formula)
+
+
+def check_too_many_conditions_to_test(t):
+    formula = "[] (" + " && ".join(f"(x == {i} -> x < 99)" for i in range(70)) + ")"
+    t.file("m.pml", f"byte x; active proctype P() {{ x++ }} ltl {{ {formula} }}")
+    assert "could not test" in t.run("check", "m.pml", "--fail-vacuous", status=3).stderr
+
+
+def check_assertions_over_empty_ranges(t):
+    model = """byte x; let none(n) = forall (i : 1 .. n) { x == 7 };
+    inline small(n) { each (i : 1 .. n) { assert(x < 9) } }
+    active proctype P() { %s }"""
+    for body, n in [("assert(forall (i : 1 .. 0) { x == 7 })", 1), ("assert(x == 0 && none(0))", 1),
+                    ("assert(count (i : 0 .. 2 where i > 5) { x == 0 } == 0)", 1), ("skip; small(0)", 1),
+                    ("if :: any (i : 1 .. 0) assert(x == 7) :: skip fi", 1), ("small(0); small(1)", 0),
+                    ("assert(forall (i : 0 .. 2) { forall (k : 1 .. i) { x < k } })", 0),
+                    ("assert(forall (i : 0 .. 2) { i < 3 })", 0)]:
+        found = findings(t, "m.pml", model % body, "--fail-vacuous", status=n)
+        assert len(found) == n and all("its range has no values" in text for text in found), (body, found)
+    assert findings(t, "m.pml", model % "skip", "--invariant", "none(0)") == ["'none(0)' holds in every model"]
+
+
 def check_nothing_is_said_of_states_that_were_not_seen(t):
     endless = "int n; bool done;\nactive proctype P() { done = true; do :: n++ od }\nltl f { <> (done || n == -5) }"
-    done = t.run("check", t.file("m.pml", endless), "--claim", "f", "--fail-vacuous", "--json", "-")
+    done = t.run("check", t.file("m.pml", endless), "--claim", "f", "--fail-vacuous", "--json", "-", status=3)
     assert json.loads(done.stdout)["vacuity"] == {"complete": False, "findings": []}
     assert "could not test every condition" in done.stderr
     text = LAMP + "active proctype Q() { end: broken -> assert(on) }\nltl f { [] (broken -> <> on) }"

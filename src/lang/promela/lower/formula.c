@@ -221,6 +221,12 @@ static bool has_eventually(const struct promela_expr *e) {
          (e->kind == PROMELA_EVENTUALLY || has_eventually(e->a) || has_eventually(e->b));
 }
 
+/* True for the implication in `[] ([] p -> <> q)`. */
+static bool is_weak_fairness(const struct promela_expr *e, const struct promela_expr *parent) {
+  return parent != NULL && parent->kind == PROMELA_ALWAYS && e->a->kind == PROMELA_ALWAYS &&
+         e->b->kind == PROMELA_EVENTUALLY;
+}
+
 /* Looks for `[] p` in `e`, a part of the left side of the implication. A `let`, a quantifier
  * and a macro without the arrow group it as parentheses do. */
 static void check_premise(struct promela_lower *l, const struct promela_expr *implication,
@@ -242,7 +248,7 @@ static const struct ltl_node *node_of(struct formula_builder *r, const struct pr
                                       const struct promela_expr *parent) {
   if (!promela_is_temporal(e))
     return atom_of(r, e, parent);
-  if (e->kind == PROMELA_IMPLIES)
+  if (e->kind == PROMELA_IMPLIES && !is_weak_fairness(e, parent))
     check_premise(r->l, e, e->a);
   const char *outer = r->values, *own = values_of(r->l->arena, e);
   r->values = join_values(r->l->arena, outer, own);

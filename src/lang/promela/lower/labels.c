@@ -13,15 +13,19 @@ bool lower_has_accept_labels(const struct promela_lower *l) {
   return false;
 }
 
-/* A label that no process can reach counts too: every cycle then lacks progress. */
-bool lower_checks_progress(const struct promela_model *m, const struct language_options *o) {
-  for (uint32_t i = 0; o->implies_progress && i < m->proctypes.n; i++) {
+bool lower_is_labelled(const struct promela_model *m, unsigned flag) {
+  for (uint32_t i = 0; i < m->proctypes.n; i++) {
     const struct promela_proctype *p = m->proctypes.at[i];
     for (uint32_t k = 0; (p->n_active > 0 || p->is_run) && k < p->labels.n; k++)
-      if (p->labels.at[k]->is_progress)
+      if (flag == IR_PROGRESS ? p->labels.at[k]->is_progress : p->labels.at[k]->is_accept)
         return true;
   }
-  return o->progress;
+  return false;
+}
+
+/* A label that no process can reach counts too: every cycle then lacks progress. */
+bool lower_checks_progress(const struct promela_model *m, const struct language_options *o) {
+  return o->progress || (o->implies_progress && lower_is_labelled(m, IR_PROGRESS));
 }
 
 /* Whether Spin passes this location of an atomic sequence without seeing its labels: in a

@@ -183,12 +183,13 @@ static void init_model(struct promela_lower *l, const struct language_options *o
   ir->is_tolerant = o->is_tolerant;
   ir->deadlock_is_error = true;
   ir->has_instances = true;
+  ir->has_accept_label = lower_is_labelled(l->model, IR_ACCEPTING);
   ir->lossy = o->sends_may_lose;
   ir->end_needs_empty = o->end_needs_empty;
   lower_features(l);
-  for (uint32_t i = 0; i < l->model->asserted_ranges.n && !o->ignores_assertions; i++)
-    if (!l->model->asserted_ranges.at[i].has_values)
-      *ARENA_PUSH(l->arena, &ir->empty_ranges) = l->model->asserted_ranges.at[i].span;
+  for (uint32_t i = 0; i < l->model->asserted.n && !o->ignores_assertions; i++)
+    if (!l->model->asserted.at[i].has_values)
+      *ARENA_PUSH(l->arena, &ir->empty_ranges) = l->model->asserted.at[i].span;
   if (l->model->uses_c_code)
     ir->embedded = ARENA_NEW(l->arena, struct ir_embedded);
 }

@@ -333,6 +333,9 @@ bool lower_atom_of(struct promela_lower *, const char *text, struct ir_expr *, u
 /* ---- labels.c ---- */
 
 bool lower_has_accept_labels(const struct promela_lower *);
+/* Whether the text of a process that may run has a label with this flag: IR_ACCEPTING or
+ * IR_PROGRESS. */
+bool lower_is_labelled(const struct promela_model *, unsigned flag);
 /* Whether the options ask for the search for non-progress cycles, or a label does. */
 bool lower_checks_progress(const struct promela_model *, const struct language_options *);
 /* For a model whose accept labels are checked: reports those that an event passes. */

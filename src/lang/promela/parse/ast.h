@@ -18,6 +18,7 @@
 #ifndef CAIRN_LANG_PROMELA_PARSE_AST_H
 #define CAIRN_LANG_PROMELA_PARSE_AST_H
 
+#include "base/pair_map.h"
 #include "ir/fairness.h"
 #include "lang/promela/parse/ast_decl.h"
 #include "lang/promela/parse/ast_expr.h"
@@ -309,12 +310,13 @@ struct promela_model {
     uint32_t n, capacity;
   } lets; /* in `tree` */
   struct {
-    struct promela_asserted_range {
+    struct promela_asserted {
       struct span span;
       bool has_values; /* in some call of its inline, or some copy of an outer binder */
     } * at;
     uint32_t n, capacity;
-  } asserted_ranges;                  /* the quantifiers in assertions */
+    struct pair_map index;            /* by source and offset */
+  } asserted;                         /* the assertions, and the quantifiers in them */
   struct promela_proctype *initially; /* may be NULL */
   struct span first_fairness;         /* as in struct ir_model */
   /* Features that need special support in the search. */

@@ -68,3 +68,14 @@ void promela_end_form(struct promela_parser *p, bool is_outermost) {
   if (is_outermost)
     p->form.text = NULL;
 }
+
+void promela_note_asserted(struct promela_model *m, struct span span, bool has_values) {
+  const uint64_t offsets = (uint64_t)span.begin << 32 | span.end;
+  uint32_t i = pair_map_find(&m->asserted.index, (uintptr_t)span.source, offsets);
+  if (i == PAIR_MAP_NONE) {
+    i = m->asserted.n;
+    pair_map_add(m->tree, &m->asserted.index, (uintptr_t)span.source, offsets, i);
+    *ARENA_PUSH(m->tree, &m->asserted) = (struct promela_asserted){span, false};
+  }
+  m->asserted.at[i].has_values |= has_values;
+}

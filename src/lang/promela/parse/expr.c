@@ -7,6 +7,7 @@
  * the lowest, and U W V (formulas) are between && and |. The unary [] <> X bind less tightly
  * than | and all above it: [] x == 1 means [] (x == 1).
  */
+#include "lang/comparisons.h"
 #include "lang/ltl/mistakes.h"
 #include "lang/promela/parse/parser.h"
 #include "lang/promela/parse/remark.h"
@@ -158,6 +159,19 @@ struct promela_expr *promela_joint(struct promela_parser *p, enum promela_expr_k
   return e;
 }
 
+static bool is_equality(const struct promela_expr *e) {
+  return e->kind == PROMELA_EQ || e->kind == PROMELA_NE;
+}
+
+/* `a == b == c` is meant as written if c is a truth value and the others are too. */
+bool promela_is_chain(const struct promela_expr *e) {
+  if (e->a->parenthesised || e->a->form != NULL)
+    return false;
+  if (is_equality(e))
+    return is_equality(e->a) && e->b->type.base != PROMELA_BIT;
+  return ir_is_order(promela_operator(e)) && ir_is_order(promela_operator(e->a));
+}
+
 /* The node of a binary operator, or NULL after an error. */
 static struct promela_expr *new_binary(struct promela_parser *p, const struct binary_op *op,
                                        struct promela_expr *a, struct promela_expr *b) {
@@ -166,7 +180,8 @@ static struct promela_expr *new_binary(struct promela_parser *p, const struct bi
     return NULL;
   struct promela_expr *e = promela_new_expr(p, op->kind, promela_position_of(a));
   set_operands(e, a, b);
-  promela_check_chain(p, e);
+  if (promela_is_chain(e) && !(is_equality(e) && p->n_dry > 0)) /* which knows no types */
+    comparison_report_chain(p->diag, p->model->is_tolerant, e->span, "&&");
   /* `random` is unused for AND and OR, so it records whether they contain a channel test. */
   e->random = is_logical && (has_channel_test(a) || has_channel_test(b));
   return promela_check_height(p, e) ? e : NULL;

@@ -71,10 +71,11 @@ static bool refuse_index(struct promela_parser *p, const struct promela_expr *e)
   const char *name = e->variable->name;
   if (promela_error(p, promela_position_of(e), "'%s' is not an array", name) &&
       e->variable->type.base == PROMELA_CHAN)
-    promela_hint(p,
-                 "an index does not select a message: %s?[7] tests the first one, and "
-                 "%s?<x> copies it",
-                 name, name);
+    promela_hint(
+        p,
+        "leave out the index, which selects no message: %s?[7] tests the first one, and "
+        "%s?<x> copies it",
+        name, name);
   return false;
 }
 

@@ -415,6 +415,8 @@ bool promela_fold(const struct promela_expr *, int32_t *value);
 /* An operator that unrolling adds, with the span of its last operand. `b` may be NULL. */
 struct promela_expr *promela_joint(struct promela_parser *, enum promela_expr_kind,
                                    struct promela_expr *a, struct promela_expr *b);
+/* True if this binary operator continues a chain of comparisons, such as a <= x <= b. */
+bool promela_is_chain(const struct promela_expr *);
 /* Returns false after reporting that the expression is too high. */
 bool promela_check_height(struct promela_parser *, const struct promela_expr *);
 /* In a dry pass: a variable that stands for a value which is not known. */
@@ -438,6 +440,9 @@ struct promela_expr *promela_with_form(struct promela_parser *, struct promela_e
 /* Around a dry pass, whose placeholders must draw no remarks. Passes nest. */
 void promela_begin_dry(struct promela_parser *);
 void promela_end_dry(struct promela_parser *);
+/* Records one reading of an assertion, or of a quantifier in one. It is vacuous if its binders
+ * have no values in any reading. */
+void promela_note_asserted(struct promela_model *, struct span, bool has_values);
 /* Called at the word of a binder or `let`, and at its end with the first one's result. */
 bool promela_begin_form(struct promela_parser *);
 void promela_end_form(struct promela_parser *, bool is_outermost);
@@ -586,17 +591,15 @@ bool promela_check_names_range(struct promela_parser *, const struct promela_exp
                                const struct promela_expr *last);
 /* Warns of a `for` over constants that never runs. */
 void promela_warn_of_empty_range(struct promela_parser *, const struct promela_stmt *);
-/* Warns if `outer`, which the declaration of `local` shadows, is a global. */
+/* Reports if `outer`, which the declaration of `local` shadows, is a global. */
 void promela_warn_of_hiding(struct promela_parser *, const struct promela_variable *local,
                             const struct promela_variable *outer);
-/* Called for each use of a variable. If a property reads a global, warns of the locals of that
+/* Called for each use of a variable. If a property reads a global, reports the locals of that
  * name, which may be declared before it. */
 void promela_warn_of_namesakes(struct promela_parser *, const struct promela_variable *);
-/* Reports a binary operator that continues a chain of comparisons. */
-void promela_check_chain(struct promela_parser *, const struct promela_expr *);
 /* Warns if the type of its variable decides a comparison. */
 void promela_warn_of_constant(struct promela_parser *, const struct promela_expr *);
-/* Warn of an mtype name where another type is declared: as the value of a variable (either may
+/* Report an mtype name where another type is declared: as the value of a variable (either may
  * be NULL), in == or !=, in a send, receive or poll, and as an argument of a resolved run. */
 void promela_warn_of_value(struct promela_parser *, const struct promela_variable *,
                            const struct promela_expr *);

@@ -117,19 +117,6 @@ bool promela_at_quantifier(struct promela_parser *p, enum ir_form_kind *kind) {
   return false;
 }
 
-/* The same text may be read several times, with other ranges. */
-static void note_asserted(struct promela_model *model, struct span span, bool has_values) {
-  for (uint32_t i = 0; i < model->asserted_ranges.n; i++) {
-    struct promela_asserted_range *r = &model->asserted_ranges.at[i];
-    if (span_contains(r->span, span) && span_contains(span, r->span)) {
-      r->has_values |= has_values;
-      return;
-    }
-  }
-  *ARENA_PUSH(model->arena, &model->asserted_ranges) =
-      (struct promela_asserted_range){span, has_values};
-}
-
 /* Line ends within a quantifier imply no semicolons, as within parentheses. */
 struct promela_expr *promela_parse_quantifier(struct promela_parser *p,
                                               enum ir_form_kind kind) {
@@ -155,6 +142,6 @@ struct promela_expr *promela_parse_quantifier(struct promela_parser *p,
   e->span = promela_span_from(p, begin);
   e->call = begin.call;
   if (p->in_assertion)
-    note_asserted(p->model, e->span, q.has_values);
+    promela_note_asserted(p->model, e->span, q.has_values);
   return promela_check_height(p, e) ? e : NULL;
 }

@@ -58,15 +58,18 @@ static const char *logged_inside(const struct promela_parser *p, uint32_t begin)
 }
 
 static bool parse_assert(struct promela_parser *p, struct promela_stmt *stmt) {
+  const struct promela_position word = p->token.position;
   stmt->kind = PROMELA_ASSERT;
   promela_advance(p);
   const uint32_t begin = p->log.n;
   p->in_assertion = true;
   stmt->a = promela_parse_condition(p);
   p->in_assertion = false;
-  if (stmt->a != NULL)
-    stmt->text = logged_inside(p, begin);
-  return stmt->a != NULL;
+  if (stmt->a == NULL)
+    return false;
+  stmt->text = logged_inside(p, begin);
+  promela_note_asserted(p->model, promela_span_from(p, word), p->n_dry == 0);
+  return true;
 }
 
 /* A format that does not match its arguments only causes a warning. */

@@ -64,11 +64,13 @@ void promela_warn_of_empty_range(struct promela_parser *p, const struct promela_
 
 /* ---- hidden globals ---- */
 
+/* A parameter, or a variable of a block or inline, may well have the name on purpose. */
 void promela_warn_of_hiding(struct promela_parser *p, const struct promela_variable *local,
                             const struct promela_variable *outer) {
+  const bool has_own_scope = local->depth != 1 || local->call != NULL;
   if (local->owner == NULL || outer->owner != NULL || !is_new(p, local->span, UINT32_MAX))
     return;
-  diag_add(p->diag, diag_refusal(p->model->is_tolerant || local->is_parameter), local->span,
+  diag_add(p->diag, diag_refusal(p->model->is_tolerant || has_own_scope), local->span,
            "the %s '%s' hides the global variable of that name",
            local->is_parameter ? "parameter" : "local variable", local->name);
   diag_hint(p->diag, "%s",
@@ -98,27 +100,6 @@ static const struct promela_variable *variable_of(const struct promela_expr *e) 
   return e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD ? e->variable : NULL;
 }
 
-static bool is_order(const struct promela_expr *e) {
-  return ir_is_order(promela_operator(e));
-}
-
-static bool is_equality(const struct promela_expr *e) {
-  return e->kind == PROMELA_EQ || e->kind == PROMELA_NE;
-}
-
-/* `a == b == c` is meant as written if c is a truth value and the others are too. */
-static bool is_chain(const struct promela_expr *e) {
-  if (e->a->parenthesised || e->a->form != NULL)
-    return false;
-  return is_order(e) ? is_order(e->a) : is_equality(e->a) && e->b->type.base != PROMELA_BIT;
-}
-
-/* A dry pass does not know the types. */
-void promela_check_chain(struct promela_parser *p, const struct promela_expr *e) {
-  if ((is_order(e) || (is_equality(e) && p->n_dry == 0)) && is_chain(e))
-    comparison_report_chain(p->diag, p->model->is_tolerant, e->span, "&&");
-}
-
 static bool differs_by_copy(const struct promela_expr *e) {
   return e != NULL && (e->is_bound || differs_by_copy(e->a) || differs_by_copy(e->b));
 }
@@ -134,7 +115,7 @@ void promela_warn_of_constant(struct promela_parser *p, const struct promela_exp
   struct comparison c = {.span = e->span, .op = promela_operator(e)};
   if (e->is_joint)
     return;
-  if (is_chain(e))
+  if (promela_is_chain(e))
     is_new(p, e->a->span, COMPARISON); /* its first link needs no message of its own */
   c.is_constant_first = promela_fold(e->a, &c.constant);
   const struct promela_expr *other = c.is_constant_first ? e->b : e->a;
@@ -142,7 +123,7 @@ void promela_warn_of_constant(struct promela_parser *p, const struct promela_exp
   const struct promela_variable *v =
       variable_of(other->kind == PROMELA_REMOTE_VAR && other->b != NULL ? other->b : other);
   if (v == NULL || number->symbol != NULL || differs_by_copy(number) || other->is_bound ||
-      !promela_fold(number, &c.constant) || !(is_equality(e) || is_in_property(p)))
+      !promela_fold(number, &c.constant) || (ir_is_order(c.op) && !is_in_property(p)))
     return;
   c.variable = v->name;
   c.bits = v->type.bits;
