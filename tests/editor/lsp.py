@@ -25,8 +25,8 @@ byte step = 1;
 inline push(p) {
   c!req, p.key + mine
 }
-active proctype P(byte step) {
-  byte mine;
+active proctype P() {
+  byte mine, step;
   DECLARE;
   BUMP(mine);
 again:
@@ -340,7 +340,7 @@ DEFINITIONS = [  # line, word, its occurrence there: the files and lines of its 
     (8, "p", 0, [("m.pml", 7)]),
     (8, "mine", 0, [("m.pml", 11), ("m.pml", 20)]),
     (2, "v", 1, [("m.pml", 2)]),
-    (2, "step", 0, [("m.pml", 10)]),
+    (2, "step", 0, [("m.pml", 11)]),
     (13, "BUMP", 0, [("m.pml", 2)]),
     (13, "mine", 0, [("m.pml", 11)]),
     (15, "push", 0, [("m.pml", 7)]),
@@ -357,7 +357,7 @@ DEFINITIONS = [  # line, word, its occurrence there: the files and lines of its 
 
 def check_definitions_through_macros_inlines_structures_and_includes(t):
     e = opened(t)
-    assert [d for d in e.shown("m.pml") if d[1] == ERROR] == []
+    assert ["'step' hides the global" in str(d) for d in e.shown("m.pml") if d[1] == ERROR] == [True]
     for line, word, nth, expected in DEFINITIONS:
         assert lines(e.at("definition", "m.pml", *place(MODEL, line, word, nth))) == expected, (line, word)
     assert e.at("definition", "m.pml", 17, 3) == []

@@ -4,4 +4,4 @@
 // No process is ever a P.
 byte one = 1;
 proctype P() { L: skip }
-init { skip }
+init { if :: one == 0 -> run P() :: else fi }

@@ -18,8 +18,9 @@ from figures import complaints as contradictions  # noqa: E402
 from reference import SHARED, arguments, read_table  # noqa: E402
 import sample  # noqa: E402
 
-# This claim counts itself as process 0, as early versions of Spin did.
-REFUSED = {"field/llafuente-db/ltl.alternating_bit.prm": "process 2 is never one of 'Receiver'"}
+# The first claim counts itself as process 0, as early versions of Spin did. The second lacks its parentheses.
+REFUSED = {("field/llafuente-db/ltl.alternating_bit.prm", "claim:never"): "process 2 is never one of 'Receiver'",
+           ("spin/LTL/train.pml", "claim:c8"): "'[]' binds more tightly than '->'"}
 
 
 def words_of(row):
@@ -39,8 +40,8 @@ def complaint(args, row, engine):
     everything = ["--keep-going"] if row["search"] == "all" else []
     p = subprocess.run([args.cairn, "check", path, "--compiler", "tcc", "--trail", os.devnull, "--json", "-", "--cycles", engine,
                         *words_of(row), *everything], capture_output=True, text=True, errors="replace", timeout=3600)
-    if row["file"] in REFUSED and row["mode"].startswith("claim"):
-        return None if p.returncode == 2 and REFUSED[row["file"]] in p.stderr else "not refused"
+    if says := REFUSED.get((row["file"], row["mode"])):
+        return None if p.returncode == 2 and says in p.stderr else "not refused"
     if p.returncode not in (0, 1) or "{" not in p.stdout:
         return "exit status %d: %s" % (p.returncode, (p.stderr or p.stdout).strip()[:400])
     answer = json.loads(p.stdout[p.stdout.index("{"):])

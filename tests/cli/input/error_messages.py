@@ -126,7 +126,7 @@ def check_an_mtype_name_in_another_type(t):
             ("bool i = A; i++", "'A' is a name of mtype", "'i'", "bool"),
             ("fruit == B", "'B' is a name of mtype", "'fruit'", "mtype:f"),
             ("run P(A, B)", "'B' is a name of mtype", "'b'", "bit")]:
-        messages = warnings if declared == "byte" else errors
+        messages = warnings if target.startswith("field") else errors
         assert messages(t, head + f"init {{ {body} }}") == [f"{name}, but {target} is declared as {declared}"], body
     assert not warnings(t, head + "init { c!A, n; c?B, n; d!X; e!s, A; e!A, 1, 2, B; "
                                   "m = A; fruit = Y; m != B; s.m = A; run P(A, 1) }")

@@ -111,7 +111,7 @@ def check_chained_comparisons(t):
 
 def check_misspelt_macros(t):
     t.file("m.pml", "#define USERS 1\n#ifdef ALGO2\n#endif\n#ifdef FIXED\n#endif\nbyte level; init { level = USERS }")
-    for define, meant in ("USER=2", "USERS"), ("UESRS=2", "USERS"), ("FIX", "FIXED"), ("ALGO1=3", "ALGO2"):
+    for define, meant in ("USER=2", "USERS"), ("UESRS=2", "USERS"), ("FIXD", "FIXED"), ("ALGO1=3", "ALGO2"):
         t.error("check", "m.pml", "-D", define, says=f"did you mean '{meant}'?")
     for define in "ALGO1", "levels", "OTHER=1":
         assert "warning: -D" in t.run("check", "m.pml", "-D", define).stderr, define
@@ -130,10 +130,10 @@ def check_spin_keeps_its_reading_of_a_slip(t):
     for text, says in [("bit p = 1; init { p = 0 } ltl { [] p -> <> (p == 0) }", "binds more tightly"),
                        ("byte x = 9; init { assert(0 <= x <= 3) }", "do not chain"),
                        ("init { skip } active proctype U() { cs: assert(!U[1 - _pid]@cs) }", "never one of"),
+                       ("byte one = 1; proctype P() { L: skip } init { assert(!P[one]@L) }", "no 'P' is ever started"),
                        ("chan q = [1] of { byte }; init { q!7; assert(q[0] != 7) }", "selects no message"),
                        ("typedef T { chan q = [1] of { bit } }; T s; init { s.q[0]!1 }", "selects no message"),
                        ("mtype = { A, B }; byte i; init { for (i : A .. B) { assert(false) } }", "write B .. A"),
-                       ("byte x; init { if :: x == 0 -> x++; else -> x-- fi }", "not the first statement"),
                        ("int x; init { x = 99999999999 }", "does not fit in 32 bits")]:
         t.error("check", t.file("m.pml", text), says=says)
         assert "errors: 0" in t.run("spin", "-run", "m.pml").stdout, text

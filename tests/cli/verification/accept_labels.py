@@ -25,7 +25,7 @@ PROCESSES = (
     ("do :: accept: false :: y = 1 - y od", 0),
     ("byte l; do :: accept: l == 0 -> l = 1; l = 0 od", 1),
     ("do :: accept: d_step { x == 0 -> y = 1 - y } od", 1),
-    ("do :: d_step { z = 0; if :: accept: y = 1 - y fi } od", 0),
+    ("do :: d_step { z = 0; if :: accept: y = 1 - y fi } od", 2),  # Spin ignores this label
     ("do :: accept: atomic { x == 0 -> y = 1 - y; z = y; z = 0 } od", 1),
     ("do :: atomic { z = 0; if :: accept: y = 1 - y fi } od", 1),
     ("do :: atomic { accept: x == 0 -> y = 1 - y } od", 1),  # Spin refuses this and the next

@@ -671,7 +671,7 @@ def check_labels(t):
     t.file("m.pml", "active proctype P() { progress: do :: skip od }\n")
     assert t.check("--property", "progress", "m.pml")["verdict"] == "verified"
     t.error("check", "--property", "acceptance", "m.pml", says="no claim and no label 'accept'")
-    assert "has no effect" in t.run("check", "--property", "acceptance,progress", "m.pml").stderr
+    assert "has no effect" in t.run("check", "--property", "acceptance,safety", "m.pml").stderr
 
 
 def check_what_no_model_says_is_not_verified(t):

@@ -239,10 +239,13 @@ static void add_variable(struct promela_parser *p, const struct declaration *d,
 static bool declare_name(struct promela_parser *p, const struct declaration *d,
                          struct promela_name *name, struct promela_variable *variable) {
   const struct promela_position position = {.span = variable->span, .call = variable->call};
-  if (name->binding != NULL && !name->binding->is_placeholder)
-    promela_warn_of_hiding(p, variable, name->binding->variable);
-  if (d->where != PROMELA_DECL_FIELD)
-    return promela_bind(p, name, variable, position);
+  const struct promela_binding *outer = name->binding;
+  if (d->where != PROMELA_DECL_FIELD) {
+    const bool is_bound = promela_bind(p, name, variable, position);
+    if (is_bound && outer != NULL && !outer->is_placeholder)
+      promela_warn_of_hiding(p, variable, outer->variable);
+    return is_bound;
+  }
   if (promela_field_named(d->structure, variable->name) == NULL)
     return true;
   promela_soft_error(p, position, "field '%s' is declared twice", variable->name);

@@ -253,12 +253,12 @@ struct promela_sequence *promela_parse_block(struct promela_parser *p, const cha
 
 /* ---- if and do ---- */
 
-/* Reports an `else` that is not first in its option, where it never blocks. */
-static void report_late_else(struct promela_parser *p, const struct promela_sequence *option) {
+/* Warns of an `else` that is not first in its option, where it never blocks. */
+static void warn_of_else(struct promela_parser *p, const struct promela_sequence *option) {
   for (uint32_t i = 1; i < option->n; i++)
     if (option->at[i]->kind == PROMELA_ELSE) {
-      diag_add(p->diag, diag_refusal(p->model->is_tolerant), option->at[i]->span,
-               "this 'else' is not the first statement of an option");
+      diag_warning(p->diag, option->at[i]->span,
+                   "this 'else' is not the first statement of an option");
       promela_hint(p, "an option begins with '::', as in :: else -> skip");
     }
 }
@@ -267,7 +267,7 @@ static bool check_else(struct promela_parser *p, const struct promela_stmt *stmt
   const struct promela_stmt *first = NULL;
   for (uint32_t i = 0; i < stmt->options.n; i++) {
     const struct promela_sequence *option = stmt->options.at[i];
-    report_late_else(p, option);
+    warn_of_else(p, option);
     if (option->n == 0 || option->at[0]->kind != PROMELA_ELSE)
       continue;
     const struct promela_stmt *other = option->at[0];

@@ -169,11 +169,11 @@ static bool is_number(const struct promela_type *type) {
          type->base == PROMELA_INT || type->base == PROMELA_UNSIGNED;
 }
 
-static void report_name(struct promela_parser *p, const struct promela_expr *e,
-                        const char *target, const struct promela_type *type) {
-  diag_add(p->diag, diag_refusal(p->model->is_tolerant || is_number(type)), e->span,
-           "'%s' is a name of %s, but %s is declared as %s", e->symbol->name,
-           set_name(p, e->symbol->mtype), target, type_name(p, type));
+static void report_name(struct promela_parser *p, enum diag_severity severity,
+                        const struct promela_expr *e, const char *target,
+                        const struct promela_type *type) {
+  diag_add(p->diag, severity, e->span, "'%s' is a name of %s, but %s is declared as %s",
+           e->symbol->name, set_name(p, e->symbol->mtype), target, type_name(p, type));
 }
 
 void promela_warn_of_value(struct promela_parser *p, const struct promela_variable *target,
@@ -187,7 +187,8 @@ void promela_warn_of_value(struct promela_parser *p, const struct promela_variab
   if (!is_misplaced(value, &target->type) || is_number(&target->type) ||
       !is_new(p, target->span, 0))
     return;
-  report_name(p, value, arena_printf(p->arena, "'%s'", target->name), &target->type);
+  report_name(p, diag_refusal(p->model->is_tolerant), value,
+              arena_printf(p->arena, "'%s'", target->name), &target->type);
   diag_hint(p->diag, "here it is just the number %d", (int)value->symbol->value);
   diag_add(p->diag, DIAG_NOTE, target->span, "declared here");
 }
@@ -264,7 +265,8 @@ static void warn_of_field(struct promela_parser *p, const struct promela_variabl
   }
   if (!is_misplaced(value, type) || is_untyped(channel, type) || !is_new(p, channel->span, i))
     return;
-  report_name(p, value, arena_printf(p->arena, "field %u of '%s'", i + 1, chan->name), type);
+  report_name(p, DIAG_WARNING, value,
+              arena_printf(p->arena, "field %u of '%s'", i + 1, chan->name), type);
   hint_at_order(p, channel, values, value->symbol);
   diag_add(p->diag, DIAG_NOTE, channel->span, "declared here");
 }
