@@ -128,6 +128,8 @@ class Model:
 
 def ask(cairn, path, words):
     """(what must not depend on the reduction, the answer); raises if there is no complete answer."""
+    if "--property" not in words:  # progress is a question of its own
+        words = [*words, "-D", "progress=works"]
     done = subprocess.run([cairn, "check", path, "--compiler", "tcc", "--trail", os.devnull, "--json", "-", *words],
                           capture_output=True, text=True, timeout=120, check=False)
     if done.returncode not in (0, 1, 3) or "internal error" in done.stderr or "the audit has found" in done.stderr:

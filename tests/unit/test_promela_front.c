@@ -182,7 +182,7 @@ static void test_scopes(void **state) {
   (void)state;
   struct reading r;
   read_good(&r, "byte x;\nproctype P(byte x) { { byte x; x = 1 } x = 2; { byte x; x = 3 } }\n"
-                "init { x = 4; byte x; x = 5; run P(1) }");
+                "init { x = 4; { byte x; x = 5 }; run P(1) }");
   const struct promela_proctype *p = r.model->proctypes.at[0];
   assert_int_equal(p->variables.n, 3);
   assert_ptr_equal(p->body.at[0]->body->at[1]->target->variable, p->variables.at[1]);
@@ -190,9 +190,10 @@ static void test_scopes(void **state) {
   assert_ptr_equal(p->body.at[2]->body->at[1]->target->variable, p->variables.at[2]);
   const struct promela_sequence *body = body_of(&r, 1);
   assert_ptr_equal(body->at[0]->target->variable, r.model->globals.at[0]);
-  assert_int_equal(body->at[1]->kind, PROMELA_DECLARE);
-  assert_false(body->at[1]->at_start);
-  assert_ptr_equal(body->at[2]->target->variable->owner, r.model->proctypes.at[1]);
+  const struct promela_sequence *block = body->at[1]->body;
+  assert_int_equal(block->at[0]->kind, PROMELA_DECLARE);
+  assert_false(block->at[0]->at_start);
+  assert_ptr_equal(block->at[1]->target->variable->owner, r.model->proctypes.at[1]);
   close_reading(&r);
 }
 

@@ -108,8 +108,8 @@ static bool forbid_overflow(struct loaded *l, const struct ir_model *model) {
   if (!l->how.forbids_overflow || model == NULL)
     return true;
   ir_forbid_overflow((struct ir_model *)(uintptr_t)model);
-  const bool is_stored =
-      l->how.is_tolerant && (l->o->command != COMMAND_CHECK || l->config.output.resume != NULL);
+  const bool is_stored = l->how.is_tolerant && !l->o->is_mutant &&
+                         (l->o->command != COMMAND_CHECK || l->config.output.resume != NULL);
   if (model->misfit.source != NULL)
     diag_add(l->diag, diag_refusal(is_stored), model->misfit,
              "this constant overflows, which --property no-overflow forbids");
