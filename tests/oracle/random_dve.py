@@ -32,7 +32,7 @@ BINARY = ["+", "-", "*", "&", "|", "^", "==", "!=", "<", "<=", ">", ">=", "and",
 
 def has_chain(text):
     """True if two ordering comparisons follow each other outside parentheses, which Cairn refuses."""
-    while (flat := re.sub(r"\([^()]*\)", "x", text)) != text:
+    while (flat := re.sub(r"[(\[][^][()]*[])]", "x", text)) != text:
         text = flat
     parts = re.split(r" (?:[=!]=|&&?|\|\|?|\^|and|or|imply) ", text)
     return any(len(re.findall(r" [<>]=? ", part)) > 1 for part in parts)

@@ -546,7 +546,7 @@ def check_traces(t):
 
 @large
 def check_automata_of_other_tools_with_por(t):
-    """Where the file is stutter-invariant, or says so and this cannot be found out, por leaves out events and no lasso."""
+    """Where the file is found to be stutter-invariant, por leaves out events and no lasso."""
     steps = "byte x;\n%sactive proctype P() { do :: x < 3 -> x++ :: x == 3 -> x = %d od }\n"
     others = "active [2] proctype Q() { byte i; do :: i < 9 -> i++ :: else -> break od }\n"
 
@@ -567,7 +567,7 @@ def check_automata_of_other_tools_with_por(t):
         for formula, fewer in [("[] <> (x == 1 && X x == 2)", False), ("[] x < 4", True)]:
             plain, less = stored(formula, 0, "--cycles", engine, status=0), stored(formula, 0, *por, status=0)
             assert (less < plain) == fewer, (formula, engine, plain, less)
-    # These are too many propositions to analyse, so only the file's word permits the reduction.
+    # These are too many propositions to analyse, and the file's word does not permit the reduction.
     atoms = " ".join('"y[%d]"' % i for i in range(13))
     t.file("m.pml", steps % ("bit y[13];\n" + others, 0))
     counts = []
@@ -575,7 +575,7 @@ def check_automata_of_other_tools_with_por(t):
         t.file("a.hoa", "HOA: v1 States: 2 Start: 0 AP: 13 %s Acceptance: 1 Inf(0)%s\n--BODY--\n" % (atoms, says)
                + "State: 0 [t] 0 [%s] 1\nState: 1 [0] 1 {0}\n--END--\n" % "&".join(map(str, range(13))))
         counts.append(t.check("--claim", "a.hoa", "--reduce", "por", "m.pml")["states"]["stored"])
-    assert counts[1] < counts[0], counts
+    assert counts == [t.check("--claim", "a.hoa", "--plan", "none", "m.pml")["states"]["stored"]] * 2, counts
 
 
 @large
