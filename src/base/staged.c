@@ -88,6 +88,12 @@ static void copy_permissions(int file, const struct stat *old) {
   (void)!fchmod(file, old->st_mode & 0777);
 }
 
+bool staged_is_protected(const char *path) {
+  struct stat info;
+  return stat(path, &info) == 0 && S_ISREG(info.st_mode) &&
+         ((info.st_mode & 0222) == 0 || access(path, W_OK) != 0);
+}
+
 bool staged_open(struct staged *s, const char *path) {
   struct stat old;
   *s = (struct staged){.file = -1};
@@ -95,6 +101,10 @@ bool staged_open(struct staged *s, const char *path) {
   const bool exists = stat(path, &old) == 0;
   if (!exists && errno != ENOENT)
     return false;
+  if (staged_is_protected(path)) { /* rename() asks only for the rights to the folder */
+    errno = EACCES;
+    return false;
+  }
   s->target = staged_resolve(path);
   if (s->target == NULL)
     return false;

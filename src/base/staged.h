@@ -1,7 +1,8 @@
 /* staged.h - a file that replaces its target atomically once it is complete.
  *
  * Symbolic links to the target stay links, the target keeps its permissions, and no other
- * existing file is touched. Functions that fail set errno.
+ * existing file is touched. A write-protected target is never replaced.
+ * Functions that fail set errno.
  */
 #ifndef CAIRN_BASE_STAGED_H
 #define CAIRN_BASE_STAGED_H
@@ -18,6 +19,10 @@ char *staged_resolve(const char *path);
 
 /* The descriptor of this process that a path such as /dev/stdout stands for, or -1. */
 int staged_descriptor(const char *path);
+
+/* True for a regular file that this user may not write. Root must respect a file that nobody
+ * may write. */
+bool staged_is_protected(const char *path);
 
 bool staged_open(struct staged *, const char *path);
 

@@ -123,13 +123,22 @@ static bool holds_no_results(const struct bench *b) {
   return results != NULL && results->runs.n == 0 && results->damaged > 0;
 }
 
+/* The comment that ends a file of tables, or NULL if their format has no comments. */
+static const char *mark_of_tables(const struct bench *b) {
+  const enum table_format format = (enum table_format)b->o->value[OPTION_TABLE].number;
+  return format == TABLE_TEXT       ? OUTFILE_MARK ".\n"
+         : format == TABLE_MARKDOWN ? OUTFILE_MARK_XML
+                                    : NULL;
+}
+
 /* Refuses outputs that would overwrite an input or an unrelated file. Returns 0, or the exit
  * status. */
 static int check_targets(const struct bench *b) {
   const struct option_value *v = b->o->value;
   const struct target target[] = {
       {OPTION_RESULTS, b->results, NULL, false},
-      {OPTION_OUTPUT, v[OPTION_OUTPUT].text, &outfile_tables, v[OPTION_FORCE].given},
+      {OPTION_OUTPUT, v[OPTION_OUTPUT].text,
+       mark_of_tables(b) != NULL ? &outfile_tables : &outfile_unmarked, v[OPTION_FORCE].given},
       {OPTION_CHART, v[OPTION_CHART].text, &outfile_chart, v[OPTION_FORCE].given}};
   const struct target_suite inputs = inputs_of(b);
   for (uint32_t i = 0; i < COUNT_OF(target); i++) {
@@ -170,11 +179,9 @@ static int write_tables(const struct bench *b, const struct show *show) {
   struct outfile out;
   if (!outfile_open(&out, path))
     return fail_with(EXIT_INCONCLUSIVE, "%s cannot be written: %s", path, strerror(errno));
-  const enum table_format format = (enum table_format)b->o->value[OPTION_TABLE].number;
-  show_tables(show, format, out.file);
-  outfile_append_mark(&out, format == TABLE_TEXT       ? OUTFILE_MARK ".\n"
-                            : format == TABLE_MARKDOWN ? OUTFILE_MARK_XML
-                                                       : OUTFILE_MARK_BLANK);
+  show_tables(show, (enum table_format)b->o->value[OPTION_TABLE].number, out.file);
+  if (mark_of_tables(b) != NULL)
+    outfile_append_mark(&out, mark_of_tables(b));
   return outfile_commit(&out)
              ? 0
              : fail_with(EXIT_INCONCLUSIVE, "%s cannot be written: %s", path, strerror(errno));

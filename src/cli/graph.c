@@ -347,7 +347,9 @@ static bool write_file(struct explore *e) {
   static const struct graph_format *const format[] = {
       [OPTIONS_DOT] = &graph_dot, [OPTIONS_AUT] = &graph_aut};
   const char *path = e->o->value[OPTION_OUTPUT].text;
-  const struct target target = {OPTION_OUTPUT, path == NULL ? "-" : path, &outfile_graph,
+  const bool is_aut = e->o->value[OPTION_FORMAT].number == OPTIONS_AUT;
+  const struct target target = {OPTION_OUTPUT, path == NULL ? "-" : path,
+                                is_aut ? &outfile_unmarked : &outfile_graph,
                                 e->o->value[OPTION_FORCE].given};
   char why[TARGET_MESSAGE_SIZE];
   struct outfile out;
@@ -360,8 +362,6 @@ static bool write_file(struct explore *e) {
     outfile_abandon(&out);
     return false;
   }
-  if (e->o->value[OPTION_FORMAT].number == OPTIONS_AUT)
-    outfile_append_mark(&out, OUTFILE_MARK_BLANK);
   /* main() flushes standard output and checks it for errors. */
   if (out.file != stdout && !outfile_commit(&out))
     return loaded_fail(&e->loaded, EXIT_INCONCLUSIVE, "%s: %s", path, strerror(errno));

@@ -14,9 +14,9 @@ installed_only = is_browser ? files('browser.c') : files(
   'mutate/idle_code.c',
   'mutate/baseline.c', 'mutate/comments.c', 'mutate/findings.c', 'mutate/hooks.c', 'mutate/mutants.c',
   'mutate/mutate.c', 'mutate/rounds.c', 'mutate/suite.c', 'mutate/texts.c', 'mutate/entry.c', 'mutate/unchecked.c',
-  'spin/automata.c', 'spin/c_names.c', 'spin/flags.c', 'spin/formula.c', 'spin/linked.c', 'spin/listing.c',
-  'spin/log.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/search.c', 'spin/spin.c',
-  'spin/state.c', 'spin/table.c', 'spin/verify.c', 'spin/words.c',
+  'spin/automata.c', 'spin/c_names.c', 'spin/files.c', 'spin/flags.c', 'spin/formula.c', 'spin/linked.c',
+  'spin/listing.c', 'spin/log.c', 'spin/model.c', 'spin/pan_c.c', 'spin/report.c', 'spin/run.c', 'spin/search.c',
+  'spin/spin.c', 'spin/state.c', 'spin/table.c', 'spin/verify.c', 'spin/words.c',
 )
 topic_pages = {'promela': 'docs/start/syntax.md', 'patterns': 'docs/tasks/patterns.md', 'fairness': 'docs/tasks/liveness.md'}
 topic_words = []

@@ -109,22 +109,43 @@ static bool save(const struct cover *c, uint32_t i, enum run_file file) {
   return outfile_commit(&out);
 }
 
+/* True if the run with this number is of another model, or of this one with other options. */
+static bool is_of_other_model(const struct cover *c, uint32_t i) {
+  const struct event_list none = {.ts = c->runs->loaded.ts};
+  const struct trailfile own =
+      runs_trailfile(c->runs, &none, &(struct ts_edge){.kind = TS_FINE}, NULL);
+  return trailfile_is_other(path_of(c, i, RUN_TRAIL), &own);
+}
+
+/* False, after a message, if a file of this run must not be replaced or removed. */
+static bool may_replace(const struct cover *c, uint32_t i) {
+  struct loaded *l = &c->runs->loaded;
+  const char *summary = l->o->value[OPTION_JSON].text;
+  const bool force = l->o->value[OPTION_FORCE].given;
+  char why[TARGET_MESSAGE_SIZE];
+  for (enum run_file file = 0; file < RUN_FILES; file++) {
+    const struct target target = {OPTIONS, path_of(c, i, file), kind[file],
+                                  force || is_saved(c, i)};
+    if (summary != NULL && source_same_file(summary, target.path))
+      return loaded_fail(l, EXIT_INVALID, "--json %s is the file of a run; name another",
+                         summary);
+    if (target_refused(&target, l->arena, why))
+      return loaded_fail(l, EXIT_INVALID, "%s", why);
+  }
+  return force || !is_of_other_model(c, i) ||
+         loaded_fail(l, EXIT_INVALID,
+                     "%s is a run of another model, or of this one with other options: name "
+                     "another folder, or replace its runs with --force",
+                     path_of(c, i, RUN_TRAIL));
+}
+
 /* Nothing is written unless all may be. Further runs of an earlier command are removed. */
 bool cover_save(struct cover *c) {
   struct loaded *l = &c->runs->loaded;
-  const char *summary = l->o->value[OPTION_JSON].text;
-  char why[TARGET_MESSAGE_SIZE];
   uint32_t n = 0;
   for (; n < c->found.n || is_saved(c, n); n++)
-    for (enum run_file file = 0; file < RUN_FILES; file++) {
-      const struct target target = {OPTIONS, path_of(c, n, file), kind[file],
-                                    l->o->value[OPTION_FORCE].given || is_saved(c, n)};
-      if (summary != NULL && source_same_file(summary, target.path))
-        return loaded_fail(l, EXIT_INVALID, "--json %s is the file of a run; name another",
-                           summary);
-      if (target_refused(&target, l->arena, why))
-        return loaded_fail(l, EXIT_INVALID, "%s", why);
-    }
+    if (!may_replace(c, n))
+      return false;
   if (c->found.n == 0 && c->limit != NULL && n > 0) {
     fputs("note: no run was found, so those of an earlier command stay in the folder\n",
           l->o->messages);

@@ -2,16 +2,13 @@
  * are its formulas, their never claims, and its text after preprocessing and inlining. */
 #include "cli/spin/spin.h"
 
+#include "cli/spin/files.h"
 #include "driver/load/loader.h"
 #include "options/errors.h"
 
 #include "lang/promela/lower/lower.h"
-#include "report/format/outfile.h"
 
-#include <errno.h>
 #include <string.h>
-
-#define PREPROCESSED_FILE "pan.pre"
 
 /* ---- formulas ---- */
 
@@ -84,19 +81,20 @@ void spin_leave_claims(const struct loaded *l) {
   if (lower_of(l->model)->model->formulas.n == 0 ||
       source_was_read(l->arena, SPIN_FORMULA_FILE))
     return;
-  if (outfile_open(&out, SPIN_FORMULA_FILE)) {
+  const char *why = spin_file_open(&out, SPIN_FILE_CLAIMS, l->arena);
+  if (why == NULL) {
     for (uint32_t i = 0; i < m->claims.n; i++) {
       const struct claim *claim = &m->claims.at[i];
       struct claim whole;
       if (claim->kind == CLAIM_FORMULA && premises_translate(l->arena, claim, &whole))
         put_claim(out.file, &whole, m);
       else if (claim->kind == CLAIM_FORMULA)
-        fprintf(out.file, "/* %s is too large for a never claim */\n", claim->name);
+        fprintf(out.file, "/* %s" SPIN_MARK_TOO_LARGE "\n", claim->name);
     }
-    if (outfile_commit(&out))
-      return;
+    why = spin_file_commit(&out, SPIN_FILE_CLAIMS, l->arena);
   }
-  printf("warning: " SPIN_FORMULA_FILE " is not written: %s\n", strerror(errno));
+  if (why != NULL)
+    printf("warning: the claims are not saved: %s\n", why);
 }
 
 /* ---- spin -I ---- */
@@ -144,17 +142,14 @@ static void print_sequence(const struct promela_sequence *sequence, int indent) 
 
 static bool write_preprocessed(const struct loaded *l, const char *text) {
   struct outfile out;
-  if (source_was_read(l->arena, PREPROCESSED_FILE)) {
-    fail_with(SPIN_FAILED, PREPROCESSED_FILE " is a part of the model: rename that file");
-    return false;
+  const char *why = spin_file_open(&out, SPIN_FILE_PREPROCESSED, l->arena);
+  if (why == NULL) {
+    fprintf(out.file, "%s\n" SPIN_MARK_PREPROCESSED, text + (*text == '\n' ? 1 : 0));
+    why = spin_file_commit(&out, SPIN_FILE_PREPROCESSED, l->arena);
   }
-  if (outfile_open(&out, PREPROCESSED_FILE)) {
-    fprintf(out.file, "%s\n", text + (*text == '\n' ? 1 : 0));
-    if (outfile_commit(&out))
-      return true;
-  }
-  fail_with(SPIN_FAILED, "cannot write " PREPROCESSED_FILE ": %s", strerror(errno));
-  return false;
+  if (why != NULL)
+    fail_with(SPIN_FAILED, "%s", why);
+  return why == NULL;
 }
 
 /* As in Spin, the listing has neither globals nor parameters. */

@@ -2,12 +2,10 @@
  * its claims and files. */
 #include "cli/spin/spin.h"
 
+#include "cli/spin/files.h"
 #include "driver/load/loader.h"
 #include "options/errors.h"
 
-#include "report/format/outfile.h"
-
-#include <errno.h>
 #include <string.h>
 
 /* The formula of -f describes the erroneous runs, so it is negated. It is written to a file,
@@ -17,15 +15,16 @@ static bool write_formula(struct spin *s) {
   struct outfile out;
   if (formula == NULL)
     return false;
-  if (outfile_open(&out, SPIN_FORMULA_FILE)) {
+  const char *why = spin_file_open(&out, SPIN_FILE_CLAIMS, s->arena);
+  if (why == NULL) {
     fputs("ltl " SPIN_FORMULA_NAME " { !(", out.file);
     spin_write_formula(formula, out.file);
     fputs("\n) }\n", out.file);
-    if (outfile_commit(&out))
-      return true;
+    why = spin_file_commit(&out, SPIN_FILE_CLAIMS, s->arena);
   }
-  fail_with(SPIN_FAILED, "cannot write " SPIN_FORMULA_FILE ": %s", strerror(errno));
-  return false;
+  if (why != NULL)
+    fail_with(SPIN_FAILED, "%s", why);
+  return why == NULL;
 }
 
 /* The formula of -f or -F is one more claim. Under pan, `spin -a` has already written its file.

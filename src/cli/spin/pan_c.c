@@ -14,16 +14,14 @@
  */
 #include "cli/spin/table.h"
 
+#include "cli/spin/files.h"
 #include "driver/load/loader.h"
 #include "options/errors.h"
 #include "options/shell_quote.h"
 
-#include "report/format/outfile.h"
-
 #include "base/system/object.h"
 #include "base/system/system.h"
 
-#include <errno.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -31,10 +29,10 @@
 #include <unistd.h>
 
 static const char head[] =
-    "/* Written by cairn spin -a. This program runs Cairn on the model below. */\n"
-    "#define cairn_text_of(...) #__VA_ARGS__\n"
-    "#define cairn_value_of(...) cairn_text_of(__VA_ARGS__)\n"
-    "static const char *const cairn_macros[] = {\n";
+    SPIN_MARK_PAN_C "This program runs Cairn on the model below. */\n"
+                    "#define cairn_text_of(...) #__VA_ARGS__\n"
+                    "#define cairn_value_of(...) cairn_text_of(__VA_ARGS__)\n"
+                    "static const char *const cairn_macros[] = {\n";
 
 static const char tail[] =
     "\n#ifndef _POSIX_C_SOURCE\n#define _POSIX_C_SOURCE 200809L\n#endif\n"
@@ -96,7 +94,7 @@ static const char tail[] =
     "  word[n] = cairn_model;\n"
     "  execv(cairn_program, (char *const *)word);\n"
     "  execvp(\"cairn\", (char *const *)word);\n"
-    "  perror(\"pan: cannot run cairn; put it on the PATH, or repeat spin -a\");\n"
+    "  perror(\"" SPIN_MARK_PROGRAM "; put it on the PATH, or repeat spin -a\");\n"
     "  return 1;\n"
     "}\n";
 
@@ -216,17 +214,14 @@ static void put_program(FILE *out, struct spin *s, const struct loaded *l) {
 
 static bool write_program(struct spin *s, const struct loaded *l) {
   struct outfile out;
-  if (source_was_read(l->arena, "pan.c")) {
-    fail_with(SPIN_FAILED, "pan.c is a part of the model: rename that file");
-    return false;
-  }
-  if (outfile_open(&out, "pan.c")) {
+  const char *why = spin_file_open(&out, SPIN_FILE_PAN_C, l->arena);
+  if (why == NULL) {
     put_program(out.file, s, l);
-    if (outfile_commit(&out))
-      return true;
+    why = spin_file_commit(&out, SPIN_FILE_PAN_C, l->arena);
   }
-  fail_with(SPIN_FAILED, "cannot write pan.c: %s", strerror(errno));
-  return false;
+  if (why != NULL)
+    fail_with(SPIN_FAILED, "%s", why);
+  return why == NULL;
 }
 
 int spin_generate(struct spin *s) {
@@ -242,8 +237,6 @@ int spin_generate(struct spin *s) {
 
 /* ---- the pan of spin -run ---- */
 
-static const char script_head[] = "#!/bin/sh\n";
-
 static void put_words(FILE *out, struct spin *s, struct spin_words words) {
   for (uint32_t i = 0; i < words.n; i++)
     fprintf(out, " %s", shell_quote(s->arena, words.at[i]));
@@ -251,9 +244,9 @@ static void put_words(FILE *out, struct spin *s, struct spin_words words) {
 
 static void put_script(FILE *out, struct spin *s, const struct loaded *l) {
   fprintf(out,
-          "%s# Written by cairn spin -run. This script runs Cairn on the model at its end.\n"
-          "cairn=%s\ntest -x \"$cairn\" || cairn=cairn\nexec \"$cairn\" spin",
-          script_head, shell_quote(s->arena, own_path(s)));
+          SPIN_MARK_SCRIPT "This script runs Cairn on the model at its end.\n"
+                           "cairn=%s\ntest -x \"$cairn\" || cairn=cairn\nexec \"$cairn\" spin",
+          shell_quote(s->arena, own_path(s)));
   put_words(out, s, s->own_words);
   fputs(" -pan 9 -program \"$0\"", out);
   put_words(out, s, s->compiler_words);
@@ -268,19 +261,17 @@ static void put_script(FILE *out, struct spin *s, const struct loaded *l) {
 void spin_leave_pan(struct spin *s, const struct loaded *l) {
   struct outfile out;
   struct stat info;
-  if (source_was_read(l->arena, "pan") ||
-      (lstat("pan", &info) == 0 && !S_ISREG(info.st_mode))) {
-    puts("warning: pan is not written: the name is taken");
-    return;
-  }
-  if (outfile_open(&out, "pan")) {
+  const char *why = lstat("pan", &info) == 0 && !S_ISREG(info.st_mode)
+                        ? "the name is taken"
+                        : spin_file_open(&out, SPIN_FILE_PAN, l->arena);
+  if (why == NULL) {
     put_script(out.file, s, l);
     if (fstat(fileno(out.file), &info) == 0)
       fchmod(fileno(out.file), info.st_mode | (info.st_mode & 0444) >> 2);
-    if (outfile_commit(&out))
-      return;
+    why = spin_file_commit(&out, SPIN_FILE_PAN, l->arena);
   }
-  printf("warning: pan is not written: %s\n", strerror(errno));
+  if (why != NULL)
+    printf("warning: pan is not written: %s\n", why);
 }
 
 /* ---- in pan ---- */
@@ -309,7 +300,7 @@ bool spin_take_files(struct spin *s) {
     const bool fine = pread(file, all, (size_t)info.st_size, 0) == info.st_size;
     close(file);
     const size_t skipped =
-        strncmp(all, script_head, sizeof script_head - 1) == 0 ? strlen(all) + 1 : 0;
+        strncmp(all, SPIN_MARK_SCRIPT, strlen(SPIN_MARK_SCRIPT)) == 0 ? strlen(all) + 1 : 0;
     if (fine && split_files(s, all + skipped, all + info.st_size))
       return true;
   }

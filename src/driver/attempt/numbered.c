@@ -85,7 +85,9 @@ static bool write_file(struct numbered *n, const char *path, const struct ts *ts
 static bool save(struct numbered *n, const char *path, const struct search_error *error,
                  char why[static TARGET_MESSAGE_SIZE]) {
   const struct plan *plan = n->plan;
-  const bool force = plan->mode.trail_stem != NULL || plan->config->output.forces;
+  const struct target target = {
+      OPTIONS, path, plan->mode.trail_stem != NULL ? &outfile_pan_trail : &outfile_trail,
+      plan->config->output.forces};
   if (error->trail.initial == TS_NONE) {
     snprintf(why, TARGET_MESSAGE_SIZE, "the search could not rebuild the run");
     return false;
@@ -94,8 +96,7 @@ static bool save(struct numbered *n, const char *path, const struct search_error
     snprintf(why, TARGET_MESSAGE_SIZE, "%.400s exists", path);
     return false;
   }
-  if (target_refused(&(struct target){OPTIONS, path, &outfile_trail, force},
-                     plan->loaded->arena, why))
+  if (target_refused(&target, plan->loaded->arena, why))
     return false;
   if (n->replay == NULL || !replay_is_needed(n->replay))
     return write_file(n, path, n->ts, error, n->outcome->paths, why);

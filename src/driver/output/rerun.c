@@ -2,9 +2,9 @@
  * rerun.h.
  *
  * Without --trail, the file is named after the model. If that file holds a trail of another
- * model, or of this one with other options or for another property, a number is added to the
- * name, so that no trail is lost. The file of --trail keeps its name, since a script will read
- * it, and the earlier trail gets the number instead.
+ * model, or of this one with other options or for another property, or is write-protected, a
+ * number is added to the name, so that no trail is lost. The file of --trail keeps its name,
+ * since a script will read it, and the earlier trail gets the number instead.
  */
 #include "driver/output/rerun.h"
 #include "driver/load/buffers.h"
@@ -61,7 +61,7 @@ static bool holds_other(const char *path, const struct trailfile *trail) {
 }
 
 bool rerun_is_taken(const struct rerun *r, const char *path, const struct trailfile *trail) {
-  return !is_named_by_user(r, path) && holds_other(path, trail);
+  return !is_named_by_user(r, path) && (holds_other(path, trail) || staged_is_protected(path));
 }
 
 bool rerun_keep_other(const struct rerun *r, const struct trailfile *trail) {

@@ -86,16 +86,25 @@ bool target_refused(const struct target *target, struct arena *arena, char *why)
   else
     snprintf(name, sizeof name, "--%s %.300s", options_entry(target->option)->name,
              target->path);
-  if (arena != NULL && source_was_read(arena, target->path)) {
-    snprintf(why, TARGET_MESSAGE_SIZE, "%s was read, and is not written: name another file",
-             name);
-    return true;
-  }
-  if (target->kind == NULL || target->force || !outfile_holds_other(target->path, target->kind))
+  const struct outfile_kind *kind = target->kind;
+  const char *remedy = kind != NULL && kind->is_of_spin ? "rename it" : "name another file";
+  if (arena != NULL && source_was_read(arena, target->path))
+    snprintf(why, TARGET_MESSAGE_SIZE, "%s was read, and is not written: %s", name, remedy);
+  else if (kind == NULL)
     return false;
-  snprintf(why, TARGET_MESSAGE_SIZE,
-           "%s is there and is not %s: name another file, or replace it with --force", name,
-           target->kind->description);
+  else if (staged_is_protected(target->path) && staged_descriptor(target->path) < 0)
+    snprintf(why, TARGET_MESSAGE_SIZE, "%s is write-protected: %s, or make it writable", name,
+             remedy);
+  else if (target->force || !outfile_holds_other(target->path, kind))
+    return false;
+  else if (kind->description == NULL)
+    snprintf(why, TARGET_MESSAGE_SIZE,
+             "%s is there, and this format has no mark that shows who wrote a file: %s, or "
+             "replace it with --force",
+             name, remedy);
+  else
+    snprintf(why, TARGET_MESSAGE_SIZE, "%s is there and is not %s: %s%s", name,
+             kind->description, remedy, kind->is_of_spin ? "" : ", or replace it with --force");
   return true;
 }
 

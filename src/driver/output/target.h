@@ -2,6 +2,7 @@
  *
  * A mistyped option must not destroy a model, so every command asks here before it writes:
  *  - An input is never written, under any name: a model, or a file that a model includes.
+ *  - Nor is a write-protected file.
  *  - Any other existing file is replaced only if it is empty, or has the mark that Cairn
  *    gives to output of this kind, or --force is given.
  *  - --force counts only where the inputs are known.

@@ -5,6 +5,8 @@
  */
 #include "report/format/outfile.h"
 
+#include "base/bits.h"
+
 #include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -13,22 +15,29 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+/* Each line of such a trail has three numbers. */
+static bool is_trail_of_spin(FILE *file) {
+  char end;
+  return fscanf(file, "%*[-0-9]:%*[-0-9]:%*[-0-9]%c", &end) == 1 &&
+         (end == '\n' || end == '\r');
+}
+
 const struct outfile_kind
     outfile_trail = {"a trail", .prefix = {"cairn trail "}},
+    outfile_pan_trail = {"a trail", .prefix = {"cairn trail "}, .recognises = is_trail_of_spin,
+                         .is_of_spin = true},
     outfile_json = {"JSON written by Cairn", .prefix = {"{\n  \"format\": 2,\n  \"cairn\": ",
                                                         "{\n  \"format\": 1,\n  \"cairn\": "}},
     outfile_junit = {"a JUnit report of this program",
                      .prefix = {"<?xml version=\"1.0\"?>\n<testsuites name=\"cairn\""}},
-    outfile_graph = {"a graph written by Cairn",
-                     {"digraph /* " OUTFILE_MARK " */ "},
-                     {OUTFILE_MARK_BLANK}},
-    outfile_chart = {"a chart written by Cairn",
-                     {"<svg data-generator=\"Cairn\" "},
-                     {"\n" OUTFILE_MARK_XML}},
+    outfile_graph = {"a graph written by Cairn", .prefix = {"digraph /* " OUTFILE_MARK " */ "}},
+    outfile_chart = {"a chart written by Cairn", .prefix = {"<svg data-generator=\"Cairn\" "},
+                     .suffix = {"\n" OUTFILE_MARK_XML}},
     outfile_html = {"a page written by Cairn",
                     .prefix = {"<!DOCTYPE html>\n" OUTFILE_MARK_XML}},
     outfile_tables = {"a table written by Cairn",
-                      .suffix = {OUTFILE_MARK ".\n", OUTFILE_MARK_XML, OUTFILE_MARK_BLANK}},
+                      .suffix = {OUTFILE_MARK ".\n", OUTFILE_MARK_XML}},
+    outfile_unmarked = {NULL},
     outfile_checkpoint = {"a checkpoint", .prefix = {"\x89"
                                                      "cairn\n"}};
 
@@ -48,15 +57,16 @@ bool outfile_holds_other(const char *path, const struct outfile_kind *kind) {
   struct stat info;
   if (stat(path, &info) != 0 || !S_ISREG(info.st_mode) || info.st_size == 0)
     return false;
-  const int file = open(path, O_RDONLY | O_CLOEXEC);
-  if (file < 0)
+  FILE *file = fopen(path, "re");
+  if (file == NULL)
     return true;
-  bool is_own = false;
-  for (const char *const *mark = kind->prefix; *mark != NULL; mark++)
-    is_own |= has_at(file, 0, *mark);
-  for (const char *const *mark = kind->suffix; *mark != NULL; mark++)
-    is_own |= has_at(file, info.st_size - (off_t)strlen(*mark), *mark);
-  close(file);
+  bool is_own = kind->recognises != NULL && kind->recognises(file);
+  for (size_t i = 0; i < COUNT_OF(kind->prefix) && kind->prefix[i] != NULL; i++)
+    is_own |= has_at(fileno(file), 0, kind->prefix[i]);
+  for (size_t i = 0; i < COUNT_OF(kind->suffix) && kind->suffix[i] != NULL; i++)
+    is_own |=
+        has_at(fileno(file), info.st_size - (off_t)strlen(kind->suffix[i]), kind->suffix[i]);
+  fclose(file);
   return !is_own;
 }
 

@@ -18,19 +18,21 @@ struct outfile {
 
 /* How Cairn recognises its own output of one kind, which it may overwrite. */
 struct outfile_kind {
-  const char *description; /* "a trail" */
-  /* Such a file has one of these beginnings, or one of these endings. NULL ends each list. */
-  const char *prefix[2], *suffix[4];
+  const char *description; /* "a trail"; NULL if the format has no mark */
+  /* Such a file has one of these beginnings or endings, or passes the test. Any may be NULL. */
+  const char *prefix[2], *suffix[2];
+  bool (*recognises)(FILE *);
+  bool is_of_spin; /* `cairn spin` writes it under a fixed name, and has no --force */
 };
 
-/* The marks of formats that other programs write too. A format without comments is marked by
- * empty lines, whose line ends alternate. */
-#define OUTFILE_MARK       "Written by Cairn"
-#define OUTFILE_MARK_XML   "<!-- " OUTFILE_MARK " -->\n"
-#define OUTFILE_MARK_BLANK "\n\r\n\n"
+/* The marks of formats that other programs write too. */
+#define OUTFILE_MARK     "Written by Cairn"
+#define OUTFILE_MARK_XML "<!-- " OUTFILE_MARK " -->\n"
 
 extern const struct outfile_kind outfile_trail, outfile_json, outfile_junit, outfile_graph,
     outfile_chart, outfile_html, outfile_tables,
+    outfile_unmarked,   /* a format without comments, such as TSV */
+    outfile_pan_trail,  /* a trail of Cairn or of Spin */
     outfile_checkpoint; /* which base/sink.h writes */
 
 /* True if `path` is a nonempty regular file that is not of this kind. */

@@ -44,10 +44,21 @@ static char *put_number(char *at, uint64_t number) {
   return at + 1;
 }
 
+/* Labels are quoted, have no escapes and must be ASCII. Other bytes are written as in a URL, so
+ * that different names stay different. */
+static char *put_label(char *at, const char *label) {
+  for (const char *c = label; *c != '\0'; c++)
+    if ((unsigned char)*c > 127)
+      at += snprintf(at, sizeof "%FF", "%%%02X", (unsigned char)*c);
+    else
+      *at++ = *c == '"' ? '\'' : *c < 32 || *c == 127 ? '?' : *c;
+  return at;
+}
+
 /* Writes an edge, labelled with the processes and statements of its event. */
 static void aut_edge(const struct state_graph *g, uint64_t from, const uint8_t *before,
                      uint32_t length, const struct ts_edge *edge, uint64_t to) {
-  char label[1200], line[sizeof label + 64], *end = line;
+  char label[1200], line[3 * sizeof label + 64], *end = line;
   const struct steps_label_options how = {
       .inside = g->inside, .length = length, .statements = false};
   const struct ts_shape *shape = g->ts->shape;
@@ -58,9 +69,7 @@ static void aut_edge(const struct state_graph *g, uint64_t from, const uint8_t *
   const bool failed = edge->kind == TS_MODEL_ERROR;
   end = put_number(stpcpy(end, "("), from);
   end = stpcpy(end, failed ? ", \"model error: " : ", \"");
-  /* Labels are quoted and have no escapes. */
-  for (const char *c = label; *c != '\0'; c++)
-    *end++ = *c == '"' ? '\'' : (unsigned char)*c < 32 || *c == 127 ? '?' : *c;
+  end = put_label(end, label);
   end = put_number(stpcpy(end, "\", "), failed ? failed_state(g) : to);
   end = stpcpy(end, ")\n");
   fwrite(line, 1, (size_t)(end - line), g->out);

@@ -146,6 +146,21 @@ def check_the_folder(t):
     t.run(*words, "-o", "deep/er")
 
 
+def check_the_runs_of_another_model_stay(t):
+    t.run("cover", t.file("m.pml", BRANCHES), "-o", "o")
+    t.file("o/run-2.txt", "with my notes")
+    before = contents(t)
+    for other in [t.file("n.pml", "init { skip }")], ["m.pml", "-D", "N=2"]:
+        t.error("cover", *other, "-o", "o", says="o/run-1.trail is a run of another model")
+    (t.folder / "o/run-2.json").chmod(0o444)
+    t.error("cover", "n.pml", "-o", "o", "--force", says="run-2.json is write-protected")
+    assert contents(t) == before
+    (t.folder / "o/run-2.json").chmod(0o644)
+    t.run("cover", t.file("m.pml", BRANCHES + "/* edited */"), "-o", "o")
+    t.run("cover", "n.pml", "-o", "o", "--force")
+    assert len(contents(t)) == 3
+
+
 def check_limits(t):
     answer = cover(t, ENDLESS, "--max-states", "100", "--steps", "5", status=3)
     assert [s["text"] for s in answer["undecided"]] == ["n < 0", "n = 7"] and not answer["unreachable"]
