@@ -8,8 +8,6 @@
 #include <ctype.h>
 #include <string.h>
 
-enum { LONGEST_PREFIX = 200 }; /* bytes before an event in a plain line */
-
 static const char TIMESTAMP_BYTES[] = " \t|0123456789-:.,/+TZ[]";
 
 struct reading {
@@ -23,9 +21,8 @@ struct reading {
   const char *quoted;    /* the object in that line */
   uint32_t naming_line;  /* the first that was dropped, and has fields outside any object */
   uint32_t lacking_line, n_lacking; /* records that were dropped, and lack the first field */
-  uint32_t hiding_line;  /* the first that was dropped, but would count without its prefix */
-  uint32_t stamped_line; /* like hiding_line, if the prefix is a timestamp or a container */
-  int depth;             /* open braces, for fields_find_remains() */
+  bool is_cut_off;
+  int depth; /* open braces, for fields_find_remains() */
   /* Of the current line: */
   struct text plain, trial, key;
 };
@@ -133,7 +130,7 @@ static bool read_record(struct reading *r, const struct input_line *input,
   if (status == FIELDS_CUT_OFF) {
     log_warn(runs, "warning", "%s:%u is not checked: the log is cut off within this record",
              r->file->name, input->number);
-    r->c->is_cut_off = true;
+    r->is_cut_off = r->c->is_cut_off = true;
     line->text = "";
   }
   if (status != FIELDS_FOREIGN)
@@ -186,35 +183,6 @@ static bool keep_line(struct reading *r, const struct input_line *input, const c
   return true;
 }
 
-/* The length of the timestamp with which the line begins, with any further numbers; or 0. */
-static size_t stamp_length(const char *line) {
-  static const char *const words[] = {"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul",
-                                      "Aug", "Sep", "Oct", "Nov", "Dec", "UTC", "GMT"};
-  size_t n = 0;
-  for (size_t before = SIZE_MAX; before != n;) {
-    before = n;
-    n += strspn(line + n, TIMESTAMP_BYTES);
-    for (size_t i = 0; i < COUNT_OF(words); i++)
-      n += strncmp(line + n, words[i], strlen(words[i])) == 0 ? strlen(words[i]) : 0;
-  }
-  size_t n_digits = 0;
-  for (size_t i = 0; i < n; i++)
-    n_digits += isdigit((unsigned char)line[i]) ? 1 : 0;
-  return strcspn(line, ":.") < n || n_digits >= strlen("YYYYMMDD") ? n : 0;
-}
-
-/* Looks for a line of the model behind a prefix. */
-static void note_hidden_event(struct reading *r, const char *line, uint32_t number) {
-  const size_t stamp = stamp_length(line);
-  for (size_t i = 1; i < LONGEST_PREFIX && line[i - 1] != '\0' && r->stamped_line == 0; i++) {
-    if (isalnum((unsigned char)line[i - 1]))
-      continue;
-    const bool is_stamp = i <= stamp || follows_container(line, i);
-    if ((is_stamp || r->hiding_line == 0) && formats_may_print(r->c, line + i))
-      *(is_stamp ? &r->stamped_line : &r->hiding_line) = number;
-  }
-}
-
 /* False, after a message, if a record that holds an event would be dropped. */
 static bool check_built_line(struct reading *r, struct fields_line line, uint32_t number) {
   struct runs *runs = r->c->runs;
@@ -262,8 +230,6 @@ static bool take_line(void *reading, const struct input_line *input) {
   if (only_wants_dropped(c))
     only_note_dropped(c, (struct log_place){(uint32_t)(r->file - c->file), input->number},
                       key_of(r, line, plain), lines->latest.rest);
-  if (c->n_files > 1 && r->file->n == 0 && line.text == plain)
-    note_hidden_event(r, plain, input->number);
   return true;
 }
 
@@ -283,10 +249,6 @@ static void warn_of_dropped(const struct reading *r) {
     log_warn(runs, "note",
              "%s:%u: a record without the first field of --fields is dropped (%u in this file)",
              name, r->lacking_line, r->n_lacking);
-  if (r->hiding_line > 0 && r->file->n == 0)
-    log_warn(runs, "warning",
-             "%s:%u may have an event behind a prefix; if so, let --ignore remove the prefix",
-             name, r->hiding_line);
 }
 
 /* True if later records have shown that only_quotes() was wrong. */
@@ -297,12 +259,18 @@ static bool has_lost_record(const struct reading *r) {
           !fields_may_be_quoted(r->c->format->fields, r->quoted, &built));
 }
 
+static const char *selecting_options(const struct loaded *l) {
+  return l->o->value[OPTION_FIELDS].given ? "--fields, --only and --ignore"
+                                          : "--only and --ignore";
+}
+
 static bool read_file(struct reading *r, struct log_file *file, const char *path) {
   struct log_check *c = r->c;
   struct loaded *l = &c->runs->loaded;
   r->file = file;
-  r->n_skipped = r->n_records = r->n_bare = r->quoting_line = r->hiding_line = 0;
-  r->naming_line = r->stamped_line = r->n_lacking = 0;
+  r->n_skipped = r->n_records = r->n_bare = r->quoting_line = 0;
+  r->naming_line = r->n_lacking = 0;
+  r->is_cut_off = false;
   r->depth = 0;
   if (c->format->fields != NULL)
     fields_begin_file(c->format->fields);
@@ -325,23 +293,20 @@ static bool read_file(struct reading *r, struct log_file *file, const char *path
                        "%s:%u has only some fields of a record; if it is no event, let "
                        "--ignore remove the whole line",
                        file->name, r->quoting_line);
-  if (r->stamped_line > 0 && file->n == 0)
+  if (c->n_files > 1 && file->n == 0 && r->n_skipped > (r->is_cut_off ? 1 : 0))
     return loaded_fail(l, EXIT_INVALID,
-                       "%s:%u has an event behind a prefix, and no line of this file counts; "
-                       "let --ignore remove the prefix",
-                       file->name, r->stamped_line);
+                       "%s: %s leave none of its lines; if its events follow a prefix, let "
+                       "--ignore remove that; if it has none, leave the file out",
+                       file->name, selecting_options(l));
   warn_of_dropped(r);
   spool_finish(file->spool);
   return true;
 }
 
-/* Warns of what is probably a mistake in the command. */
+/* Warns of options that have made no difference to this log. */
 static void warn_of_options(const struct reading *r) {
   const struct log_check *c = r->c;
   uint32_t cursor = 0;
-  for (uint32_t i = 0; i < c->n_files; i++)
-    if (c->file[i].n == 0)
-      log_warn(c->runs, "warning", "%s: none of its lines counts", c->file[i].name);
   if (c->keys != NULL && c->keys->chains.n == 1 && c->n > 1)
     log_warn(c->runs, "warning", "%s: --split gives all lines the same key", c->result->log);
   for (uint32_t i = 0; i < c->format->bound.n; i++) {
@@ -380,9 +345,9 @@ bool log_read(struct log_check *c) {
     warn_of_options(r);
     return true;
   }
-  return loaded_fail(l, EXIT_INVALID, "%s: %s, so there is nothing to check", c->result->log,
-                     c->result->n_skipped == 0 ? "the log is empty"
-                     : l->o->value[OPTION_FIELDS].given
-                         ? "--fields, --only and --ignore leave none of its lines"
-                         : "--only and --ignore leave none of its lines");
+  return loaded_fail(
+      l, EXIT_INVALID, "%s: %s, so there is nothing to check", c->result->log,
+      c->result->n_skipped == 0
+          ? "the log is empty"
+          : arena_printf(c->arena, "%s leave none of its lines", selecting_options(l)));
 }

@@ -214,18 +214,28 @@ static bool has_perl_syntax(const char *source) {
   return false;
 }
 
-/* The last character of the escape, list or single character that begins here. */
+/* The last character of the escape, quotation, list or single character that begins here. */
 static const char *end_of_item(const char *c) {
+  if (c[0] == '\\' && c[1] == 'Q')
+    return strstr(c, "\\E") != NULL ? strstr(c, "\\E") + 1 : c + strlen(c) - 1;
   return *c == '[' ? end_of_list(c) : *c == '\\' && c[1] != '\0' ? c + 1 : c;
+}
+
+/* The length of a count such as {,3} or {1, 3} that begins here, or 0. Perl and later versions
+ * of PCRE2 read it as a count, and earlier ones as text. */
+static int loose_count_length(const char *item) {
+  if (*item != '{')
+    return 0;
+  const size_t n = strspn(item + 1, "0123456789, \t");
+  const bool has_blank = strcspn(item + 1, " \t") < n, is_blank = strspn(item + 1, " \t") == n;
+  return item[n + 1] == '}' && (item[1] == ',' || (has_blank && !is_blank)) ? (int)n + 2 : 0;
 }
 
 /* What to write instead of an item that has another meaning in POSIX, or NULL. */
 static const char *advice_on(const struct pattern *p, const char *item) {
   const char *end = end_of_item(item);
-  if (*item == '\\' && end > item && strchr("<>`'", *end) != NULL)
+  if (*item == '\\' && end > item && strchr("<>`'", item[1]) != NULL)
     return "write \\b, ^ or $ for a boundary, or leave out the backslash for the character";
-  if (p->is_posix && *item == '{' && item[1] == ',')
-    return "begin the count with {0,";
   for (const char *c = item; p->is_posix && *item == '[' && c < end; c++)
     if (*c == '\\' && *++c != '\\')
       return "in a list, write \\\\ for a backslash, or begin with (?:) for Perl's escapes";
@@ -417,10 +427,8 @@ bool pattern_use_for_keys(struct pattern *p) {
     why = "gives every line the same key; write {KEY} for a field, or match the id, as in "
           "id=([0-9]+)";
   else if (k.inside < MANY_TEXTS && k.outside == MANY_TEXTS)
-    fprintf(p->loaded->o->messages,
-            "warning: --%s takes the key from its groups, which match only fixed words; if an "
-            "id is meant, put that in parentheses\n",
-            p->option);
+    why = "takes the key from groups that match only fixed words; capture the id alone, as in "
+          "(?:tx|id)=(\\d+), or write (\\w+) if the words are the key";
   return why == NULL ||
          loaded_fail(p->loaded, EXIT_INVALID, "--%s '%.100s' %s", p->option, p->source, why);
 }
@@ -510,7 +518,13 @@ struct pattern *pattern_compile(struct loaded *l, enum option option, const char
   arena_at_close(l->arena, close_pattern, p);
   p->is_posix = !has_perl_syntax(source);
   for (const char *c = source; *c != '\0'; c = end_of_item(c) + 1)
-    if (advice_on(p, c) != NULL) {
+    if (loose_count_length(c) > 0) {
+      loaded_fail(l, EXIT_INVALID,
+                  "--%s '%.200s' is ambiguous: %.*s may be a count or text; write a count with "
+                  "its minimum and without blanks, as in {0,3}, or write \\{ for a brace",
+                  p->option, source, loose_count_length(c), c);
+      return NULL;
+    } else if (advice_on(p, c) != NULL) {
       loaded_fail(l, EXIT_INVALID,
                   "--%s '%.200s' is ambiguous: POSIX and Perl read %.*s differently; %s",
                   p->option, source, (int)(end_of_item(c) + 1 - c), c, advice_on(p, c));

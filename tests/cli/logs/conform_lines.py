@@ -78,10 +78,10 @@ def check_a_message_may_quote_an_object(t):
 
 def check_a_file_or_a_record_that_the_options_lose(t):
     words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n"), "--merge", "--only", "^[oc]"]
-    assert "b.log:1 may have an event" in t.run(*words, t.file("b.log", "DEBUG socket closed\n")).stderr
-    assert "an event" not in t.run(*words, t.file("b.log", "DEBUG opened a socket\n")).stderr
-    for prefix in "web-1  | ", "2027-01-02T10:00:00Z ", "[ 1.25] ", "[1700000000] ", "Jan  2 10:00:00 UTC\t":
-        t.error(*words, t.file("b.log", f"DEBUG socket closed\n{prefix}opened\n"), says="b.log:2 has an event behind")
+    for line in "DEBUG socket closed", "srv: opened", "web-1  | opened", "2027-01-02T10:00:00Z opened", "OPENED":
+        t.error(*words, t.file("b.log", f"{line}\n"), says="b.log: --only and --ignore leave none of its lines")
+    t.error(*words[:4], t.file("b.log", "closed\n"), "--ignore", "^c.*", says="b.log: --only and --ignore leave none")
+    assert t.run(*words, t.file("b.log", "\n")).stderr == ""
     words = ["conform", "m.pml", "a.log", "--fields", "{event} {error}", "--fields", "{event}"]
     for key in "Event", "evnet":
         t.file("a.log", records({"event": "opened"}, {key: "opened"}))
@@ -131,12 +131,22 @@ def check_a_short_record_behind_a_prefix(t):
         assert "b.log:2 is dropped as text" in t.run("conform", "m.pml", *order, *options).stderr
 
 
-def check_doubtful_keys_get_a_warning(t):
+def check_doubtful_keys(t):
     words = ["conform", t.file("m.pml", DOOR), "a.log", "--ignore", ".*:", "--split"]
     t.file("a.log", "tx=1 left: opened\ntx=2 left: closed\n")
     assert "all lines the same key" in t.run(*words, r"tx\s*=").stderr
     t.file("a.log", "1 left: opened\n2 right: opened\n")
-    assert "only fixed words" in t.run(*words, r"^\d+ (left|right)").stderr
+    t.error(*words, r"^\d+ (left|right)", says="only fixed words")
+    assert t.run(*words, r"^\d+ (\w+)").stderr == ""
+
+
+def check_a_count_that_may_be_text_is_refused(t):
+    words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "opened\n")]
+    for count in "{,3}", "{1, 3}", "{1 ,3}", "{ 1 }", "{1,\t}", "{,}":
+        for option, item in ("--only", r"\d"), ("--ignore", "x"), ("--bind", r"[^\]]"), ("--split", r"\Q[\E"):
+            t.error(*words, option, f"o|{item}{count}", says="may be a count or text")
+    for text in r"x\{,3}", "x[{,3}]y", r"\Q{1, 3}\E", "x{ }", "x{1,3}", "x{1, y}":
+        t.run(*words, "--ignore", text)
 
 
 def check_an_anchor_of_gnu_never_becomes_a_character(t):
