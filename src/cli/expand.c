@@ -8,6 +8,24 @@
 
 #include <string.h>
 
+/* Reads the expansion as `cairn check` would, and reports its first error in `diag`. */
+static bool parses(struct loaded *l, const char *text, struct diag *diag) {
+  const struct language_options how = {.include = l->how.include,
+                                       .n_includes = l->how.n_includes,
+                                       .as_spin = l->how.as_spin,
+                                       .allow_c = true};
+  const struct source *source =
+      source_make(l->arena, l->source->name, text, (uint32_t)strlen(text));
+  struct diag *own = diag_open(l->arena);
+  l->language->parse(l->arena, own, source, &how);
+  if (diag_errors(own) == 0)
+    return true;
+  diag_error(diag, (struct span){0},
+             "%s cannot be expanded, since the result would be invalid: %s", l->path,
+             diag_first_error(own).text);
+  return false;
+}
+
 static bool print(struct loaded *l) {
   jmp_buf at;
   if (setjmp(at) != 0)
@@ -15,6 +33,8 @@ static bool print(struct loaded *l) {
   arena_guard(l->arena, &at);
   struct diag *diag = diag_open(l->arena);
   const char *text = expand_model(lower_of(l->model)->model, diag);
+  if (text != NULL && !parses(l, text, diag))
+    text = NULL;
   arena_guard(l->arena, NULL);
   loaded_print_diag(l, diag);
   if (text == NULL)

@@ -156,9 +156,12 @@ def check_refusals(t):
             ("byte x; initially { x = 1 } init priority 2 { x++ }", "priorities together with 'initially'"),
             ("byte x; chan c[2] = [0] of { bit }; init { x++; if :: any (i : 0 .. 0 where i == _pid) c[x]!1 fi }",
              "a rendezvous whose channel depends on the state"),
+            ("typedef T { bit b }; active proctype P() { T v[2]; skip } ltl p { [] unchanged(P:v) }", "a local struct"),
             ("byte x; init { atomic { L: x++; if :: x < 3 -> goto L :: else fi } }", "its own atomic sequence")):
         done = t.error("expand", t.file("m.pml", text), says=says)
         assert done.stdout == "" and "m.pml:" in done.stderr
+    t.file("m.pml", "byte x[3000]; init { skip } ltl p { [] unchanged(x) }")
+    assert t.error("expand", "m.pml", says="the result would be invalid: this expression has too many").stdout == ""
     t.error("expand", str(Path(t.source, "models", "leader.dve")), says="only Promela models")
 
 

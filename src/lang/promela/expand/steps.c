@@ -116,6 +116,10 @@ static const char *unchanged(struct expand_writer *w, struct promela_expr *e,
                              const struct promela_expr *remote) {
   const uint32_t n_indices = e->a == NULL ? 0 : 1 + e->arguments.n;
   const char *text = "";
+  if (remote != NULL && e->type.base == PROMELA_STRUCT) {
+    expand_refuse(w, remote->span, "unchanged() of a local struct", "make the variable global");
+    return "true";
+  }
   if (e->is_part && n_indices < e->variable->n_dimensions) {
     for (uint32_t i = 0; i < e->variable->extent[n_indices]; i++)
       text = all(w, text, unchanged(w, with_index(w, e, i), remote));
