@@ -13,6 +13,7 @@
 #include "options/shell_quote.h"
 
 #include "base/characters.h"
+#include "base/clean.h"
 #include "base/source.h"
 #include "lang/lang.h"
 
@@ -22,6 +23,8 @@
 #include <strings.h>
 
 static const char marker[] = "cairn test";
+
+#define LOOKALIKE "this line is not run, because of a character that is not ASCII (%s)"
 
 struct words {
   char **at;
@@ -74,26 +77,37 @@ static char *take_options(struct arena *arena, const char **at, const char *end,
   return arena_text(arena, begin, (size_t)(end - begin));
 }
 
+/* True for the bytes that may look like a blank or like nothing, as a no-break space does. */
+static bool is_unusual(char c) {
+  return (unsigned char)c >= 127 || ((unsigned char)c < ' ' && strchr("\t\r\n", c) == NULL);
+}
+
 /* True if the line after this line end goes on with an option. */
 static bool is_continued(const char *end) {
   if (*end == '\0')
     return false;
   if (strncmp(end, "\r\n", 2) == 0)
     end++;
-  end += 1 + strspn(end + 1, " \t*/");
+  for (end++; is_unusual(*end) || (*end != '\0' && strchr(" \t*/", *end) != NULL);)
+    end++;
   if (strncmp(end, "--", 2) == 0)
     end++;
   return end[0] == '-' && isalpha((unsigned char)end[1]);
 }
 
 /* True if a line has a variant of the marker before a colon, or begins a comment with one that
- * no prose follows. */
-static bool is_nearly_check(const char *line) {
+ * no prose follows. It first removes the unusual bytes from the line. */
+static bool is_nearly_check(char *line) {
 #define NEAR "c(airn|arin|iarn|air|arn)[-_:.[:blank:]]*(tests?|tset|tets|tes|tst)[[:blank:]]*"
   static const char pattern[] = NEAR ":|cairn([-_ ]check)?:[[:blank:]]*--?[a-z]|"
                                      "(^|[*#?!]|//|--)[[:blank:]]*" NEAR "([-=;*?]|expect|$)";
 #undef NEAR
   regex_t near;
+  char *to = line;
+  for (const char *c = line; *c != '\0'; c++)
+    if (!is_unusual(*c))
+      *to++ = *c;
+  *to = '\0';
   if ((strcasestr(line, "cair") == NULL && strcasestr(line, "test") == NULL) ||
       regcomp(&near, pattern, REG_EXTENDED | REG_ICASE | REG_NOSUB) != 0)
     return false;
@@ -253,10 +267,14 @@ static void add_line(struct arena *arena, const struct options *command, const c
   struct sizes sizes = {0};
   const bool is_closed = split(arena, check.words, &words);
   struct options *o = parse(arena, command->program, words, path);
+  const char *lookalike = clean_lookalike(check.words, strlen(check.words));
   if (!is_closed || goes_on) {
     o->problem[0] = '\0';
     options_fail(o, "%s: a check must be on one line",
                  is_closed ? "the next line has more options" : "a quote is not closed");
+  } else if (lookalike != NULL) {
+    o->problem[0] = '\0';
+    options_fail(o, LOOKALIKE, lookalike);
   } else {
     check_line(o);
   }
@@ -280,13 +298,16 @@ static void add_line(struct arena *arena, const struct options *command, const c
 
 /* A check that is not run must not pass, so it counts as an invalid one. */
 static void add_near_miss(struct arena *arena, const struct options *command, const char *path,
-                          const char *label, struct children *all) {
+                          const char *label, const char *lookalike, struct children *all) {
   struct options *o = parse(arena, command->program, (struct words){0}, path);
   o->problem[0] = '\0';
-  options_fail(o,
-               "this line is not run: begin a comment, or a line of one, with '%s:', or "
-               "reword it if it is no check",
-               marker);
+  if (lookalike != NULL)
+    options_fail(o, LOOKALIKE, lookalike);
+  else
+    options_fail(o,
+                 "this line is not run: begin a comment, or a line of one, with '%s:', or "
+                 "reword it if it is no check",
+                 marker);
   o->operand[0] = path;
   add_check(arena, (struct child){.o = o, .label = label, .words = ""}, NULL, all);
 }
@@ -314,7 +335,8 @@ const char *test_comments_read(struct arena *arena, const struct options *comman
       add_line(arena, command, path, check, at == end && is_continued(end), all);
     }
     if (has_near_miss)
-      add_near_miss(arena, command, path, label_of(arena, path, i), all);
+      add_near_miss(arena, command, path, label_of(arena, path, i),
+                    clean_lookalike(line, (size_t)(end - line)), all);
   }
   why = source != NULL ? NULL : arena_text(arena, why, strlen(why));
   arena_close(scratch);

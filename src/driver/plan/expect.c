@@ -1,7 +1,8 @@
 /* expect.c - matches the values of --expect with properties and their results. See expect.h.
  *
  * A value is VERDICT or NAME=VERDICT. If all values have a name, the properties that they leave
- * out are expected to be verified, so that an expected violation hides no other.
+ * out are expected to be verified, so that an expected violation hides no other. A formula that
+ * was split into the copies NAME/1, NAME/2 and so on has the worst of their verdicts.
  */
 #include "driver/plan/expect.h"
 
@@ -39,17 +40,40 @@ static const struct claim *claim_of(const struct plan *p, const struct plan_task
   return task->claim == TS_NONE ? NULL : &p->loaded->ts->shape->claim[task->claim];
 }
 
+/* True if --claim has selected only some copies of this formula. */
+static bool lacks_copies(const struct ts_shape *shape, const char *formula) {
+  const struct ts_notes *notes = ts_notes(shape);
+  for (uint32_t i = 0; i < notes->n_unselected; i++)
+    if (strncmp(notes->unselected[i], formula, strlen(formula)) == 0 &&
+        notes->unselected[i][strlen(formula)] == '/')
+      return true;
+  return false;
+}
+
+/* True if the value names the formula of which the claim with this name is a copy. */
+static bool names_whole(const struct plan *p, const char *value, const char *name) {
+  const struct ts_shape *shape = p->loaded->ts->shape;
+  for (const struct claim *c = shape->claim; c < shape->claim + shape->n_claims; c++)
+    if (c->kind == CLAIM_FORMULA && c->alias != NULL && strcmp(c->name, name) == 0)
+      return (names(value, c->alias) || (strncmp(value, "ltl ", strlen("ltl ")) == 0 &&
+                                         names(value + strlen("ltl "), c->alias))) &&
+             !lacks_copies(shape, c->alias);
+  return false;
+}
+
 /* A claim may be called "safety" too, and then goes by its description. */
-static bool names_property(const char *value, const char *name, const char *description) {
+static bool names_property(const struct plan *p, const char *value, const char *name,
+                           const char *description) {
   if (names(value, OUTCOME_SAFETY_TITLE))
     return name == NULL;
-  return name != NULL && (names(value, name) || names(value, description));
+  return name != NULL &&
+         (names(value, name) || names(value, description) || names_whole(p, value, name));
 }
 
 static bool names_task(const struct plan *p, const char *value, const struct plan_task *task) {
   const struct claim *claim = claim_of(p, task);
-  return claim == NULL ? names_property(value, NULL, NULL)
-                       : names_property(value, claim->name, claim->description);
+  return claim == NULL ? names_property(p, value, NULL, NULL)
+                       : names_property(p, value, claim->name, claim->description);
 }
 
 static const char *unknown_name(const struct plan *p, const char *value) {
@@ -108,31 +132,48 @@ static struct outcome_expectation of_property(const struct outcome_claim *result
                                       .found = c->verdict};
 }
 
-static struct outcome_expectation of_name(const char *value, const struct outcome_claim *result,
-                                          uint32_t n, struct arena *arena) {
-  for (uint32_t i = 0; i < n; i++)
-    if (names_property(value, result[i].name, result[i].description))
+static bool is_worse(enum outcome_verdict a, enum outcome_verdict b) {
+  return a != b && (a == OUTCOME_VIOLATED || b == OUTCOME_VERIFIED);
+}
+
+static struct outcome_expectation of_name(const struct plan *p, const char *value,
+                                          const struct outcome_claim *result, uint32_t n) {
+  struct outcome_expectation e = {.property = TS_NONE, .found = OUTCOME_INCONCLUSIVE};
+  for (uint32_t i = 0; i < n; i++) {
+    if (!names_property(p, value, result[i].name, result[i].description))
+      continue;
+    if (result[i].name == NULL || !names_whole(p, value, result[i].name))
       return of_property(result, i);
+    if (e.property == TS_NONE || is_worse(result[i].verdict, e.found))
+      e = of_property(result, i);
+  }
   const size_t length = (size_t)(options_expected_verdict(value) - 1 - value);
-  return (struct outcome_expectation){.name = arena_text(arena, value, length),
-                                      .property = TS_NONE,
-                                      .found = OUTCOME_INCONCLUSIVE};
+  e.name = arena_text(p->loaded->arena, value, length);
+  return e;
+}
+
+static bool is_named(const struct plan *p, const struct outcome_claim *c) {
+  uint32_t cursor = 0;
+  for (const char *value;
+       (value = config_next(p->config->properties.expected, &cursor)) != NULL;)
+    if (names_property(p, value, c->name, c->description))
+      return true;
+  return false;
 }
 
 /* Adds the properties that no value names. One whose search has ended at an error of the system
  * is left out if safety is expected to be violated. */
-static void add_implied(struct expectations *list, const struct outcome_claim *result,
-                        uint32_t n, struct arena *arena) {
+static void add_implied(const struct plan *p, struct expectations *list,
+                        const struct outcome_claim *result, uint32_t n) {
   const uint32_t n_given = list->n;
   for (uint32_t i = 0; i < n; i++) {
-    bool is_settled = false;
+    bool is_settled = is_named(p, &result[i]);
     for (const struct outcome_expectation *e = list->at; e < list->at + n_given; e++)
-      is_settled |=
-          e->property == i || (result[i].is_undecided && e->expected == OUTCOME_VIOLATED &&
-                               strcmp(e->name, OUTCOME_SAFETY_TITLE) == 0);
+      is_settled |= result[i].is_undecided && e->expected == OUTCOME_VIOLATED &&
+                    strcmp(e->name, OUTCOME_SAFETY_TITLE) == 0;
     if (is_settled)
       continue;
-    struct outcome_expectation *e = ARENA_PUSH(arena, list);
+    struct outcome_expectation *e = ARENA_PUSH(p->loaded->arena, list);
     *e = of_property(result, i);
     e->is_implied = true;
     e->is_met = e->found == OUTCOME_VERIFIED;
@@ -182,7 +223,7 @@ void expect_judge(const struct plan *p, const struct outcome_claim *result, uint
   for (const char *value;
        (value = config_next(p->config->properties.expected, &cursor)) != NULL;) {
     struct outcome_expectation *e = ARENA_PUSH(arena, &list);
-    *e = has_name(value) ? of_name(value, result, n, arena)
+    *e = has_name(value) ? of_name(p, value, result, n)
                          : (struct outcome_expectation){.property = TS_NONE,
                                                         .trail_file = outcome->trail_file,
                                                         .found = outcome->verdict};
@@ -194,6 +235,6 @@ void expect_judge(const struct plan *p, const struct outcome_claim *result, uint
     has_overall |= !has_name(value);
   }
   if (list.n > 0 && !has_overall)
-    add_implied(&list, result, n, arena);
+    add_implied(p, &list, result, n);
   outcome->expectations = (struct outcome_expectations){list.at, list.n};
 }

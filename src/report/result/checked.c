@@ -307,6 +307,19 @@ void outcome_note_deadlocks(const struct outcome *run, const char *prefix, FILE 
             prefix, run->abstracted != NULL ? "might" : "can");
 }
 
+/* The model's claims that the options leave out. */
+static void write_unselected(const struct outcome *run, struct json *json) {
+  const struct ts_shape *system = run->system;
+  json_open_array(json, "unselected", true);
+  for (uint32_t i = 0; system != NULL && i < system->n_claims; i++)
+    if (!claim_is_label(&system->claim[i]) && !system->claim[i].is_requested &&
+        !was_searched(run, &system->claim[i], true))
+      json_put_string(json, NULL, system->claim[i].name);
+  for (uint32_t i = 0; system != NULL && i < ts_notes(system)->n_unselected; i++)
+    json_put_string(json, NULL, ts_notes(system)->unselected[i]);
+  json_close_array(json);
+}
+
 void outcome_write_not_covered(const struct outcome *run, struct json *json) {
   json_open_array(json, "not_covered", true);
   if (!is_covered(run)) {
@@ -321,4 +334,5 @@ void outcome_write_not_covered(const struct outcome *run, struct json *json) {
   if (run->n_claims > 0 && !has_safety_search(run))
     json_put_string(json, NULL, "deadlocks");
   json_close_array(json);
+  write_unselected(run, json);
 }

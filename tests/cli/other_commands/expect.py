@@ -222,6 +222,40 @@ def check_words_that_a_condition_cannot_tell_apart(t):
     t.run("test", with_macro(t, "MODE=fast", "#define fast 1", "#if MODE == slow", "#endif"))
 
 
+def check_a_line_with_a_character_that_looks_like_a_blank(t):
+    for blank in "\u00a0", "\u2003", "\u3000", "\u200b", "\f":
+        for line in "//_cairn test: -D A", "// cairn_test: -D A", "// cairn test_: -D A", "// cai_rn test: -D A":
+            t.file("m.pml", f"// cairn test:\n{line.replace('_', blank)}\ninit {{ skip }}")
+            t.error("test", "m.pml", says="m.pml:2: error: this line is not run")
+        t.file("m.pml", f"/* cairn test:\n *{blank}--expect violated */\ninit {{ skip }}")
+        t.error("test", "m.pml", says="the next line has more options")
+    t.file("m.pml", b"// cairn test:\n//\xa0cairn test: -D A\ninit { skip }")
+    t.error("test", "m.pml", says="this line is not run")
+    for line in "//\u00a0cairn test: -D A", "// cairn test: -D A=1\u00a0--no-deadlock":
+        t.error("test", t.file("m.pml", f"{line}\ninit {{ skip }}"), says="no-break space")
+
+
+def check_the_name_of_a_split_formula(t):
+    formula = "forall (i : 0 .. 69) { [] (asked[i] -> <> !asked[i]) }"
+    t.file("m.pml", "bool asked[70];\nactive proctype P() { asked[5] = true; asked[5] = STAYS }\n"
+           f"ltl answered {{ {formula} }}")
+    for stays, right, wrong in ("0", "verified", "violated"), ("1", "violated", "verified"):
+        words = ["check", "m.pml", "-q", "-D", f"STAYS={stays}", "--compiler", "none", "--expect"]
+        assert f"as expected: answered is {right}\n" in t.run(*words, f"answered={right}").stdout
+        assert f"answered is {right}, but should be {wrong}" in t.run(*words, f"answered={wrong}", status=1).stdout
+    t.run(*words, "ltl answered=violated", "--expect", "answered/1=verified")
+    t.run(*words, f"{formula}=violated", "--ltl", formula, "--claim", "none")
+    t.error(*words, "answered=verified", "--claim", "answered/1", says="names no property")
+
+
+def check_json_names_the_formulas_that_are_left_out(t):
+    t.file("m.pml", COUNTER)
+    assert t.check("m.pml", status=1)["unselected"] == []
+    assert t.check("m.pml", "--claim", "small")["unselected"] == ["zero", "moves"]
+    for options in ["--property", "safety"], ["--claim", "none"]:
+        assert t.check("m.pml", *options)["unselected"] == ["small", "zero", "moves"], options
+
+
 def check_embedded_c_needs_permission(t):
     t.file("m.pml", "// cairn test:\ninit { c_code { ; } }")
     t.error("test", says="--allow-c")
