@@ -37,7 +37,7 @@ const struct outfile_kind
                     .prefix = {"<!DOCTYPE html>\n" OUTFILE_MARK_XML}},
     outfile_tables = {"a table written by Cairn",
                       .suffix = {OUTFILE_MARK ".\n", OUTFILE_MARK_XML}},
-    outfile_unmarked = {NULL},
+    outfile_unmarked = {.description = NULL},
     outfile_checkpoint = {"a checkpoint", .prefix = {"\x89"
                                                      "cairn\n"}};
 

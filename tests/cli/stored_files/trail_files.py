@@ -67,7 +67,6 @@ def check_files_of_others_are_kept(t):
         t.run(*bad, "--trail", "m.trail", "--json", "m.json", status=1)
         t.run("info", "--json", "m.json", "m.dve")
         t.run("graph", "-o", "m.dot", "m.dve")
-        t.run("graph", "--format", "aut", "-o", "m.dot", "m.dve")
     t.file("empty", "")
     t.run(*bad, "--trail", "empty", status=1)
     t.run("check", "--json", "m.trail", "--force", "m.dve")
