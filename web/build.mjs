@@ -1,6 +1,6 @@
 // Bundles the page, with the output of scripts/web, into build-web/site. Also bundles program.ts for the tests.
 import { createHash } from "node:crypto";
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { gzipSync } from "node:zlib";
 import { build } from "esbuild";
@@ -21,7 +21,7 @@ const NEW = [
 
 const read = path => readFileSync(path, "utf8");
 
-/** A model's title is the start of its first comment, and it starts with the --property of its tests, if they name one. */
+/** A model's title is the start of its first comment, and it starts with the --property of its first test, if that begins with one. */
 function examples() {
   const tutorial = TUTORIAL.map(([name, title, settings]) =>
     ({ group: "Tutorial", title: `${name}: ${title}`, name, text: read(`../models/${name}`), settings }));
@@ -30,12 +30,17 @@ function examples() {
     .map(({ name, text }) => ({
       group: name.endsWith(".dve") ? "Examples in DVE" : "Examples in Promela",
       title: `${name}: ${/^\/[/*] (.*?)(?:[:,.]| \(| with |$)/m.exec(text.replace(/, stage \d+ of \S+/, " –"))[1]}`, name, text,
-      settings: { property: /cairn test: (--property \S+)/.exec(text)?.[1] ?? "" },
+      settings: { property: /cairn test: (--property \S+)?/.exec(text)?.[1] ?? "" },
     }));
   const linked = new Set([...(read(GUIDES.modelling) + read(GUIDES.patterns)).matchAll(/\]\(\S*models\/(\S+?)\)/g)].map(([, name]) => name));
   const stages = [...linked].flatMap(name => others.filter(other => other.name === name)).map(model => ({ ...model, group: "Guide to modelling" }));
   const inOrder = others.filter(({ name }) => !linked.has(name)).sort((a, b) => b.group.localeCompare(a.group) || a.name.localeCompare(b.name));
   return [...tutorial, ...stages, ...NEW.map(model => ({ ...model, group: "New", settings: {} })), ...inOrder];
+}
+
+/** The extensions of models, as the front ends declare them. */
+function extensions() {
+  return globSync("../src/lang/*/*.c").flatMap(path => /\.extensions = "(.*)"/.exec(read(path))?.[1].split(" ") ?? []);
 }
 
 /** Those of the packages in the bundle, and of the C code that scripts/web has collected. */
@@ -66,6 +71,7 @@ const models = examples(), names = models.map(({ name }) => name);
 const constants = {
   WORKER_TEXT: await worker("src/worker.ts"),
   EXAMPLES: models,
+  EXTENSIONS: extensions(),
   PROGRAM: publish("cairn.bin", gzipSync(readFileSync(`${BUILT}/web/cairn.wasm`), { level: 9 })),
   LAYOUT: publish("layout.js", await worker("src/layout.ts")),
   GUIDES: Object.fromEntries(Object.entries(GUIDES).map(([name, path]) => [name, publish(`${name}.html`, guideOf(read(path), names, name === "syntax"))])),

@@ -47,6 +47,7 @@ export interface Report {
   trail: string | null;
   claims: Claim[];
   not_covered: string[] | null;
+  unselected: string[];
   deadlocks: number | null;
   vacuity: { findings: (Place & { claim: string | null; message: string })[] } | null;
   unreached: Statement[] | null;

@@ -1,7 +1,7 @@
 // Opens files from the user's computer, and saves them there.
 import { strToU8, zipSync } from "fflate";
 import { element } from "./dom";
-import { isFileName, isModelName, isTrailName, MAX_FILES, type Project, Refusal, type TextFile } from "./project";
+import { isFileName, isTrailName, MAX_FILES, type Project, Refusal, type TextFile } from "./project";
 
 /** Browsers store about 5 million characters for a site. */
 const MAX_BYTES = 4_000_000;
@@ -33,14 +33,6 @@ export async function readFiles(chosen: File[]): Promise<{ files: TextFile[]; le
     else files.push({ name, text });
   }
   return { files, leftOut };
-}
-
-/** Puts the likely model first: one by its extension, whose name no other file has in quotes. */
-export function modelFirst(files: TextFile[]): Project["files"] | undefined {
-  const isNamed = ({ name }: TextFile) => files.some(f => f.name !== name && f.text.includes(`${baseName(name)}"`));
-  const rank = (file: TextFile) => (isNamed(file) ? 2 : 0) + (isModelName(file.name) ? 0 : 3);
-  const [model] = files.toSorted((a, b) => rank(a) - rank(b));
-  return model && [model, ...files.filter(file => file !== model)];
 }
 
 function baseName(path: string): string {

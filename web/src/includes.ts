@@ -4,7 +4,7 @@ import type { Project, TextFile } from "./project";
 
 const LITERAL_OR_COMMENT = /("(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])')|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
 
-function withoutComments(text: string): string {
+export function withoutComments(text: string): string {
   return text.replace(/\\\r?\n/g, "").replace(LITERAL_OR_COMMENT, (_all, literal?: string) => literal ?? " ");
 }
 

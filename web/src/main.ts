@@ -5,13 +5,14 @@ import { button, byId, copy, element } from "./dom";
 import { deleteDraft, keepDraft, keepSession, lastSession, LINK, type Session } from "./drafts";
 import { Drawings } from "./drawings";
 import { Editor } from "./editor";
-import { modelFirst, readFiles, save } from "./files";
+import { readFiles, save } from "./files";
 import { showGuide } from "./guides";
 import { withoutUnused } from "./includes";
 import { fromFragment, isLink, toFragment } from "./link";
 import { sessionOf, showMenu, watchMenu } from "./menu";
+import { findModels, mayBeModel, withModel } from "./models";
 import { shownPanel, showPanel, watchPanels } from "./panels";
-import { isFileName, isModelName, MAX_FILES, NO_SETTINGS, type Project, Refusal, type TextFile } from "./project";
+import { isFileName, MAX_FILES, NO_SETTINGS, type Project, Refusal, type TextFile } from "./project";
 import { Results } from "./results";
 import { RunView } from "./run";
 import { INTERRUPT, STOPPED } from "./runner";
@@ -146,26 +147,45 @@ function fileTools(file: TextFile): HTMLElement[] {
   const [model, ...included] = session.project.files, others = included.filter(other => other !== file);
   const tools = [button("Rename", () => rename(file), "link")];
   if (file === model) return tools;
-  if (isModelName(file.name)) tools.unshift(button("Make it the model", () => setFiles([file, model, ...others]), "link"));
+  if (mayBeModel(file)) tools.unshift(button("Make it the model", () => setFiles([file, model, ...others]), "link"));
   return [...tools, button("Remove", () => {
     if (confirm(`Remove ${file.name} from this draft?`)) setFiles([model, ...others]);
   }, "link")];
 }
 
-/** Added files go into a new draft if they replace others. */
-async function openFiles(chosen: File[], areAdded: boolean): Promise<void> {
+function noteLeftOut(names: string[]): void {
+  if (names.length > 0) notify(`Left out, as no source file or for its name: ${names.join(", ")}.`);
+}
+
+/** The files go into a new draft if they replace others. */
+async function addFiles(chosen: File[]): Promise<void> {
   const { files, leftOut } = await readFiles(chosen), old = session.project;
-  let all: Project["files"] | undefined = modelFirst(files);
-  if (all && areAdded) {
-    const newer = (file: TextFile) => files.find(({ name }) => name === file.name) ?? { ...file };
-    all = [newer(old.files[0]), ...old.files.slice(1).map(newer)];
-    all.push(...files.filter(({ name }) => !old.files.some(file => file.name === name)));
-    if (all.length > MAX_FILES) throw new Refusal(`A model may have at most ${MAX_FILES} files here.`);
-  }
-  const onlyAdds = areAdded && all?.length === old.files.length + files.length;
-  if (all && open({ ...onlyAdds && session, project: { files: all, settings: areAdded ? old.settings : NO_SETTINGS } })) changed(true);
-  if (leftOut.length > 0) notify(`Left out, as no source file or for its name: ${leftOut.join(", ")}.`);
-  else if (!all) showFailure("There is no model among these files.");
+  const newer = (file: TextFile) => files.find(({ name }) => name === file.name) ?? { ...file };
+  const all: Project["files"] = [newer(old.files[0]), ...old.files.slice(1).map(newer)];
+  all.push(...files.filter(({ name }) => !old.files.some(file => file.name === name)));
+  if (all.length > MAX_FILES) throw new Refusal(`A model may have at most ${MAX_FILES} files here.`);
+  const onlyAdds = all.length === old.files.length + files.length;
+  if (files.length > 0 && open({ ...onlyAdds && session, project: { files: all, settings: old.settings } })) changed(true);
+  noteLeftOut(leftOut);
+}
+
+function askForModel(models: TextFile[], take: (model: TextFile) => void): void {
+  const buttons = models.map(model => button(model.name, () => take(model)));
+  notify(element("span", { className: "question" }, "Which file is the model?", ...buttons));
+  buttons[0]?.focus();
+}
+
+/** A single file that the user has picked is the model, whatever it holds. */
+async function openFiles(chosen: File[]): Promise<void> {
+  const { files, leftOut } = await readFiles(chosen), isPicked = chosen.length === 1 && !chosen[0]?.webkitRelativePath;
+  const { models, isCertain } = isPicked ? { models: files, isCertain: true } : findModels(files), [first] = models;
+  const take = (model: TextFile) => {
+    if (open({ project: { files: withModel(model, files), settings: NO_SETTINGS } })) changed(true);
+    noteLeftOut(leftOut);
+  };
+  if (!first) throw new Refusal(`There is no model among these files${leftOut.length > 0 ? `; left out: ${leftOut.join(", ")}` : ""}.`);
+  if (isCertain) take(first);
+  else askForModel(models, take);
 }
 
 /** The fragment is removed, so that a reload shows the user's edits. */
@@ -250,16 +270,16 @@ function onClick(id: string, action: () => void): void {
   byId(id, HTMLButtonElement).onclick = action;
 }
 
-function choose(properties: Partial<HTMLInputElement>, areAdded: boolean): void {
+function choose(properties: Partial<HTMLInputElement>, take: (chosen: File[]) => Promise<void>): void {
   const input = element("input", { type: "file", multiple: true, hidden: true, ...properties });
-  input.onchange = () => attempt(openFiles([...input.files ?? []], areAdded));
+  input.onchange = () => attempt(take([...input.files ?? []]));
   byId("chooser", HTMLElement).replaceChildren(input);
   input.click();
 }
 
-onClick("open", () => choose({}, false));
-onClick("open-folder", () => choose({ webkitdirectory: true }, false));
-onClick("add", () => choose({}, true));
+onClick("open", () => choose({}, openFiles));
+onClick("open-folder", () => choose({ webkitdirectory: true }, openFiles));
+onClick("add", () => choose({}, addFiles));
 onClick("save", () => save(session.project));
 onClick("share", () => attempt(share()));
 onClick("simulate", startRandom);
@@ -306,7 +326,7 @@ for (const kind of ["dragover", "drop"] as const)
     if (!event.dataTransfer?.types.includes("Files")) return;
     event.preventDefault();
     event.stopPropagation();
-    if (kind === "drop") attempt(openFiles([...event.dataTransfer.files], false));
+    if (kind === "drop") attempt(openFiles([...event.dataTransfer.files]));
   }, true);
 addEventListener("beforeunload", event => {
   if (session.isUnkept) event.preventDefault();

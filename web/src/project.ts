@@ -25,10 +25,6 @@ export const MAX_FILES = 200;
 /** What a user can understand and mend. */
 export class Refusal extends Error {}
 
-export function isModelName(name: string): boolean {
-  return /\.(pml|prom|promela|pr|pm|dve)$/i.test(name);
-}
-
 export const isTrailName = (name: string): boolean => name.endsWith(".trail");
 
 /** A relative path that stays in its folder, and that no command takes for an option. */

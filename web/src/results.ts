@@ -29,8 +29,9 @@ function commandLine({ words }: Ended): HTMLElement {
 }
 
 /** What a verdict does not say. */
-function gapsOf({ verdict, not_covered, deadlocks }: Report): string[] {
+function gapsOf({ verdict, not_covered, unselected, deadlocks }: Report): string[] {
   const partly = not_covered?.filter(what => what !== "deadlocks") ?? [], gaps = [];
+  if (unselected.length > 0) gaps.push(`The model's ${unselected.length === 1 ? "formula was" : "formulas were"} not checked: ${unselected.join(", ")}.`);
   if (not_covered?.includes("deadlocks")) gaps.push("Deadlocks were not checked.");
   if (partly.length > 0) gaps.push(`Not checked in the states that no claim reaches: ${partly.join(", ")}.`);
   if (verdict === "verified" && deadlocks)

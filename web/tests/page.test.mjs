@@ -8,8 +8,9 @@ import { dirname, join } from "node:path";
 import { after, test } from "node:test";
 import { gzipSync, inflateSync } from "node:zlib";
 import { strFromU8, unzipSync } from "fflate";
+import { join as quoted, split } from "shlex";
 import { NATIVE, ROOT } from "./cairn.mjs";
-import { checks, choose, downloaded, ENDLESS, frameOf, linkTo, picture, scene, sees, textOf, write } from "./scene.mjs";
+import { checks, choose, downloaded, ENDLESS, frameOf, linkTo, openExample, picture, press, scene, sees, textOf, write } from "./scene.mjs";
 import { address, SITE } from "./site.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "cairn-page-"));
@@ -90,8 +91,10 @@ scene("a verdict for each property, and a simulation, on a small dark screen", a
   assert(Math.abs(gap) <= 1, `the run begins ${gap} pixels below the table`);
   await page.getByLabel("Property").selectOption("claim small");
   await checks(page, /^verified/);
+  await sees(page, "#report > p", "The model's formulas were not checked: idle, often, one.");
   await page.getByLabel("Property").selectOption("--property safety");
   await checks(page, /^verified/);
+  await sees(page, "#report > p", "The model's formulas were not checked: small, idle, often, one.");
   await sees(page, "details", /1 statement never reached.*line 7 Q: x = 0/);
   await picture(page, "unreached");
   await page.getByLabel("Options").fill("--seed 3");
@@ -131,6 +134,31 @@ scene("each example can be checked", async page => {
   await page.getByLabel("Model", { exact: true }).selectOption({ label: titles.find(title => title.startsWith("philosophers.dve")) });
   await checks(page, /^violated: deadlock after 4 steps/);
   assert.equal(await page.evaluate(() => localStorage.length), 0);
+});
+
+/** The options of a model's test lines. The page takes one size, so a range gives its first. */
+function testsOf(name) {
+  return [...readFileSync(join(ROOT, "models", name), "utf8").matchAll(/cairn test:(.*?)(\*\/)?$/gm)]
+    .map(([, line]) => split(line.replace(/(--vary \w+=\d+)\.\.\d+/, "$1")));
+}
+
+scene("each example, as the menu opens it, has the verdicts that its comments expect", async page => {
+  const titles = await page.locator("#models option").allTextContents();
+  const names = new Set(titles.flatMap(title => /^\S+\.(pml|dve)/.exec(title)?.[0] ?? []));
+  assert(names.size > 30 && names.has("replicated-log.pml"));
+  for (const name of names) {
+    await openExample(page, new RegExp(`^${name}`));
+    assert(testsOf(name).length > 0, name);
+    for (const words of testsOf(name)) {
+      const expected = words.filter((_, i) => words[i - 1] === "--expect");
+      await page.getByLabel("Options").fill(quoted(words));
+      await press(page, "Check");
+      await sees(page, "#verdict", /./);
+      const report = await page.locator("#report").textContent(), about = `${name} ${quoted(words)}: ${report}`;
+      assert.equal(await page.locator("#verdict").getAttribute("class"), expected.some(e => e.endsWith("violated")) ? "violated" : "verified", about);
+      assert.equal(report.includes("as expected"), expected.length > 0, about);
+    }
+  }
 });
 
 scene("Stop ends an endless check, and keeps a violation that was found", async page => {
@@ -272,6 +300,41 @@ scene("a model with included files opens, checks and saves", async page => {
     await sees(page, "#tabs", name);
     await sees(page, "#messages", "install Cairn on your computer");
   }
+});
+
+scene("the model of a folder is a file with a process, and the user chooses among several", async page => {
+  const MODEL = "active proctype P() { skip }\n", NOTE = "private: the proctype P needs an init\n";
+  async function openFolder(files) {
+    const path = mkdtempSync(join(folder, "course-"));
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(path, name), text);
+    await choose(page, "Open folder…", path);
+  }
+  async function isShared(...names) {
+    await sees(page, "#tabs button:first-child", new RegExp(`^${names[0]}$`));
+    await press(page, "Share a link");
+    const [, packed] = (await page.getByLabel("The link").inputValue()).split("#1=");
+    assert.deepEqual(JSON.parse(inflateSync(Buffer.from(packed, "base64url"))).files.map(f => f.name), names);
+  }
+  for (const name of ["m.prm", "m.SPIN", "m.promela", "no-extension"]) {
+    await openFolder({ "a-note.txt": NOTE, [name]: MODEL });
+    await isShared(name);
+  }
+  await openFolder({ "a.pml": `/* ${MODEL} */`, "b.md": `#include "z.pml"\n${MODEL}`, "c.pml": MODEL, "z.pml": "#include \"c.pml\"\n" });
+  await isShared("z.pml", "c.pml");
+  await openFolder({ "a-note.txt": NOTE, "net.pnml": "<pnml></pnml>" });
+  await isShared("net.pnml");
+
+  await openFolder({ "a-note.txt": NOTE });
+  await sees(page, "#notice", "There is no model among these files");
+  await openFolder({ "a-note.txt": NOTE, "marks.c": NOTE });
+  await sees(page, "#notice", /Which file is the model\?marks.c/);
+  await openFolder({ "a-note.txt": NOTE, "one.pml": MODEL, "two.dve": "process P { state a; init a; }\nsystem async;\n" });
+  await sees(page, "#notice", "one.pml");
+  assert.deepEqual(await page.locator(".question button").allTextContents(), ["one.pml", "two.dve"]);
+  await picture(page, "which-model");
+  await press(page, "two.dve");
+  await isShared("two.dve");
+  await checks(page, /^verified/);
 });
 
 scene("the keyboard reaches every control, and leaves the editor", async page => {

@@ -295,10 +295,10 @@ bool batch_has_several(const struct options *o) {
   return has_several_models(o) || has_several_sizes;
 }
 
-/* A single size has a table too, unless that rules out the model or an option. */
+/* A single size has a table too, unless that rules out the model, an option or the browser. */
 bool batch_is_requested(const struct options *o) {
   return batch_has_several(o) ||
-         (o->value[OPTION_VARY].given && single_option(o) == OPTIONS &&
+         (o->value[OPTION_VARY].given && !SYSTEM_IS_BROWSER && single_option(o) == OPTIONS &&
           !o->value[OPTION_MPI].given && strcmp(o->operand[0], "-") != 0);
 }
 
