@@ -91,7 +91,8 @@ def check_formats_without_comments_have_no_mark(t):
     t.file("m.dve", ROUND)
     for command, is_valid in [
             ("graph m.dve --format aut", lambda text: re.fullmatch(rb"des \(.*\)\n(\(.*\)\n){5}", text)),
-            ("bench m.dve --repeat 1 --table tsv", lambda text: len({line.count(b"\t") for line in text.splitlines()}) == 1),
+            ("bench m.dve --repeat 1 --table tsv",
+             lambda text: len({line.count(b"\t") for line in text.splitlines()}) == 1),
             ("bench m.dve --repeat 1 --table json", lambda text: json.loads(text) and text.endswith(b"]\n"))]:
         words = [*command.split(), "-o", t.file("out", "")]
         t.run(*words)
