@@ -548,12 +548,13 @@ static bool has_eventually(const struct ltl_node *f) {
   return f != NULL && (f->op == LTL_EVENTUALLY || has_eventually(f->a) || has_eventually(f->b));
 }
 
-/* The `[] p` in the left side of an implication for ltl_report_implication(), or NULL. */
+/* The `[] p` in the left side of an implication for ltl_report_implication(), or NULL. The left
+ * side of an inner implication is checked with that one. */
 static const struct ltl_node *find_bare_always(const struct ltl_node *f) {
-  if (f->grouped || (f->op != LTL_AND && f->op != LTL_OR))
+  if (f->grouped || f->b == NULL)
     return !f->grouped && f->op == LTL_ALWAYS && !has_eventually(f) ? f : NULL;
   const struct ltl_node *found = find_bare_always(f->b);
-  return found != NULL ? found : find_bare_always(f->a);
+  return found != NULL || f->op == LTL_IMPLIES ? found : find_bare_always(f->a);
 }
 
 /* False after an error. */

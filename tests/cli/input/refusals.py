@@ -83,6 +83,7 @@ def check_a_failure_of_initially_violates_no_formula(t):
 def check_always_before_an_implication(t):
     model = "#define STABLE [] p\nbit p, q; let stable = [] p; init { p = 1; q = 1 }\n"
     for formula in ["[] p -> <> q", "always (p) implies q", "[] p && q -> q", "<> q && ([] p -> q)", "[] ([] p -> X q)",
+                    "[] <> q -> [] p -> <> q", "q <-> [] p -> q", "q U [] p -> q",
                     "<> p && [] p -> q", "forall (i : 0 .. 1) { [] (p == i) -> <> q }"]:
         t.error("check", t.file("m.pml", model), "--ltl", formula, says="binds more tightly")
         t.file("m.pml", f"{model}ltl slip {{ {formula} }} ltl fine {{ <> q }}")
@@ -90,10 +91,12 @@ def check_always_before_an_implication(t):
         t.run("check", "m.pml", "--claim", "fine")
         t.run("check", "m.pml", "--property", "safety")
     for formula in ["([] p) -> q", "[] <> p -> [] <> q", "[] (p -> <> q) -> <> q", "[] ([] p -> <> q)", "stable -> q",
-                    "STABLE -> q"]:
+                    "STABLE -> q", "[] <> q -> ([] p) -> q", "(q -> [] p) -> <> q", "q -> [] p"]:
         assert "tightly" not in t.run("check", t.file("m.pml", f"{model}ltl {{ {formula} }}")).stderr, formula
         t.run("check", t.file("m.pml", model), "--ltl", formula.replace("STABLE", "(STABLE)"))
-    t.error("check", t.file("m.dve", HOUSE % ""), "--ltl", "[] alarm -> <> door", says="binds more tightly")
+    for formula in "[] alarm -> <> door", "[] <> armed -> [] alarm -> <> door", "[] alarm -> door -> <> armed":
+        said = t.error("check", t.file("m.dve", HOUSE % ""), "--ltl", formula, says="binds more tightly").stderr
+        assert said.count("tightly") == 1, said
     t.error("check", t.file("n.pnml", NET), "--ltl", "[] q > 0 -> <> q == 0", says="binds more tightly")
 
 

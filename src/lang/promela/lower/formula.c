@@ -228,15 +228,17 @@ static bool is_weak_fairness(const struct promela_expr *e, const struct promela_
 }
 
 /* Looks for `[] p` in `e`, a part of the left side of the implication. A `let`, a quantifier
- * and a macro without the arrow group it as parentheses do. */
+ * and a macro without the arrow group it as parentheses do. The left side of an inner
+ * implication is checked with that one. */
 static void check_premise(struct promela_lower *l, const struct promela_expr *implication,
                           const struct promela_expr *e) {
   if (e->parenthesised || e->form != NULL ||
       (e->a != NULL && is_same_span(e->span, e->a->span) &&
        !is_same_span(e->span, implication->b->span)))
     return;
-  if (e->kind == PROMELA_AND || e->kind == PROMELA_OR) {
-    check_premise(l, implication, e->a);
+  if (e->b != NULL && promela_is_temporal(e)) {
+    if (e->kind != PROMELA_IMPLIES)
+      check_premise(l, implication, e->a);
     check_premise(l, implication, e->b);
   } else if (e->kind == PROMELA_ALWAYS && !has_eventually(e)) {
     ltl_report_implication(l->diag, l->model->is_tolerant || l->in_omitted_claim,
