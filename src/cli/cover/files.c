@@ -6,10 +6,13 @@
 #include "driver/output/target.h"
 
 #include "base/exit_status.h"
+#include "base/staged.h"
 #include "report/result/unreached.h"
 #include "report/trail/run_json.h"
 
 #include <errno.h>
+#include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -94,12 +97,33 @@ static void write_text(const struct cover *c, uint32_t i, FILE *out) {
   }
 }
 
+/* The path from the folder of the runs to the model, which is the same from every working
+ * directory. A stream keeps its name. */
+static const char *model_from_folder(const struct cover *c, const char *model) {
+  const char *base = source_base_name(model), *up = "";
+  char from[PATH_MAX], to[PATH_MAX];
+  struct stat info;
+  if (staged_descriptor(model) >= 0 || stat(model, &info) != 0 || !S_ISREG(info.st_mode) ||
+      realpath(c->runs->o->value[OPTION_FOLDER].text, from) == NULL ||
+      realpath(arena_printf(c->arena, "%.*s.", (int)(base - model), model), to) == NULL)
+    return model;
+  const char *folder = arena_printf(c->arena, "%s/", from);
+  const char *path = arena_printf(c->arena, "%s/%s", to, base);
+  size_t common = 0;
+  for (size_t i = 0; folder[i] != '\0' && folder[i] == path[i]; i++)
+    common = folder[i] == '/' ? i + 1 : common;
+  for (const char *at = folder + common; (at = strchr(at, '/')) != NULL; at++)
+    up = arena_printf(c->arena, "../%s", up);
+  return arena_printf(c->arena, "%s%s", up, path + common);
+}
+
 static bool save(const struct cover *c, uint32_t i, enum run_file file) {
   const struct cover_run *run = &c->found.at[i];
   struct outfile out;
   if (file == RUN_TRAIL) {
-    const struct trailfile trail =
+    struct trailfile trail =
         runs_trailfile(c->runs, &run->events, &run->last, "saved by cairn cover");
+    trail.model = model_from_folder(c, trail.model);
     return outputs_save_trail(path_of(c, i, file), &trail, run->events.ts,
                               c->runs->loaded.budget);
   }
@@ -112,9 +136,10 @@ static bool save(const struct cover *c, uint32_t i, enum run_file file) {
 /* True if the run with this number is of another model, or of this one with other options. */
 static bool is_of_other_model(const struct cover *c, uint32_t i) {
   const struct event_list none = {.ts = c->runs->loaded.ts};
-  const struct trailfile own =
+  struct trailfile own =
       runs_trailfile(c->runs, &none, &(struct ts_edge){.kind = TS_FINE}, NULL);
-  return trailfile_is_other(path_of(c, i, RUN_TRAIL), &own);
+  own.model = model_from_folder(c, own.model);
+  return trailfile_is_other_run(path_of(c, i, RUN_TRAIL), &own);
 }
 
 /* False, after a message, if a file of this run must not be replaced or removed. */

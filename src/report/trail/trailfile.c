@@ -649,22 +649,32 @@ static bool is_same_model(const char *a, const char *b) {
   return source_same_file(a + hash, b + hash);
 }
 
+/* Compares two "model" lines without the working directory: the hash or the name must agree. */
+static bool has_same_text_or_name(const char *a, const char *b) {
+  const size_t hash = strlen("model 0123456789abcdef ");
+  return strncmp(a, b, hash) == 0 || (strlen(a) >= hash && strlen(b) >= hash &&
+                                      !is_stream(a + hash) && strcmp(a + hash, b + hash) == 0);
+}
+
+typedef bool same_model(const char *a, const char *b);
+
 /* After an edit, a check replaces its trail even if it now finds another kind of error. */
 // NOLINTBEGIN(clang-analyzer-unix.Malloc): the caller frees the lines
-static bool differ(struct head *a, struct head *b, enum search_error_kind kind_of_b) {
+static bool differ(struct head *a, struct head *b, enum search_error_kind kind_of_b,
+                   same_model *is_same) {
   bool is_edited = false;
   for (;;) {
     const char *one = next_head_line(a), *other = next_head_line(b);
     if (one == NULL || other == NULL)
       return one != other || (!is_edited && has_other_error(a, kind_of_b));
-    if (starts_with(one, "model ") ? !is_same_model(one, other) : strcmp(one, other) != 0)
+    if (starts_with(one, "model ") ? !is_same(one, other) : strcmp(one, other) != 0)
       return true;
     is_edited |= strncmp(one, other, strlen("model 0123456789abcdef")) != 0;
   }
 }
 // NOLINTEND(clang-analyzer-unix.Malloc)
 
-bool trailfile_is_other(const char *path, const struct trailfile *trail) {
+static bool is_other(const char *path, const struct trailfile *trail, same_model *is_same) {
   struct head existing = {.file = fopen(path, "r")}, own = {0};
   struct capture head = {0};
   if (existing.file != NULL && capture_open(&head)) {
@@ -677,7 +687,7 @@ bool trailfile_is_other(const char *path, const struct trailfile *trail) {
   const bool other = existing.file != NULL &&
                      getline(&existing.line, &existing.capacity, existing.file) > 0 &&
                      starts_with(existing.line, "cairn trail ") &&
-                     (own.file == NULL || differ(&existing, &own, trail->error.kind));
+                     (own.file == NULL || differ(&existing, &own, trail->error.kind, is_same));
   if (own.file != NULL)
     fclose(own.file);
   if (existing.file != NULL)
@@ -686,4 +696,12 @@ bool trailfile_is_other(const char *path, const struct trailfile *trail) {
   free(existing.line);
   free(text);
   return other;
+}
+
+bool trailfile_is_other(const char *path, const struct trailfile *trail) {
+  return is_other(path, trail, is_same_model);
+}
+
+bool trailfile_is_other_run(const char *path, const struct trailfile *trail) {
+  return is_other(path, trail, has_same_text_or_name);
 }

@@ -97,6 +97,9 @@ void trailfile_write(FILE *out, const struct trailfile *);
 /* True if `path` holds a trail of another model file, or of the same one with other options or
  * for another property. False if it is not a trail or cannot be read. */
 bool trailfile_is_other(const char *path, const struct trailfile *);
+/* The same for the runs of `cairn cover`, which name their model by its path from their folder.
+ * Two models count as one if they have the same text or the same such path. */
+bool trailfile_is_other_run(const char *path, const struct trailfile *);
 
 /* Parses a trail strictly. On anything unexpected it reports one error with its position and
  * returns false. Memory use is proportional to the length of the text. `formats` has an entry

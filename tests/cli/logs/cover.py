@@ -3,6 +3,7 @@
 
 import json
 import signal
+import subprocess
 import sys
 
 import harness
@@ -159,6 +160,27 @@ def check_the_runs_of_another_model_stay(t):
     t.run("cover", t.file("m.pml", BRANCHES + "/* edited */"), "-o", "o")
     t.run("cover", "n.pml", "-o", "o", "--force")
     assert len(contents(t)) == 3
+
+
+def check_models_of_one_name_in_two_folders(t):
+    def cover_in(folder, *words):
+        return subprocess.run([t.cairn, "cover", "m.pml", "-o", "../o", *words], cwd=t.folder / folder,
+                              env=t.environment, timeout=HANG_SECONDS, capture_output=True, text=True)
+
+    for folder, text in ("a", BRANCHES), ("b", "init { skip }"):
+        (t.folder / folder).mkdir()
+        t.file(f"{folder}/m.pml", text)
+    for recorded in "../a/m.pml", "m.pml":  # the second as by an earlier release
+        assert cover_in("a").returncode == 0
+        for trail in (t.folder / "o").glob("*.trail"):
+            assert " ../a/m.pml\n" in trail.read_text()
+            trail.write_text(trail.read_text().replace("../a/m.pml", recorded))
+        before, done = contents(t), cover_in("b")
+        assert done.returncode == 2 and "a run of another model" in done.stderr and contents(t) == before, done
+    assert cover_in("a").returncode == 0
+    t.run("cover", t.file("a/m.pml", BRANCHES + "/* edited */"), "-o", "o")
+    t.run("trail", "a/m.pml", "o/run-1.trail")
+    assert cover_in("b", "--force").returncode == 0 and len(contents(t)) == 3
 
 
 def check_limits(t):
