@@ -283,7 +283,10 @@ static void add_line(struct arena *arena, const struct options *command, const c
   const char *why = o->problem[0] == '\0' ? sizes_read(&sizes, o, arena) : NULL;
   if (why != NULL)
     options_fail(o, "%s", why);
-  o->operand[0] = o->problem[0] == '\0' ? o->operand[0] : path;
+  if (o->problem[0] != '\0') { /* the line may have added operands, or taken the model's */
+    o->operand[0] = path;
+    o->n_operands = 1;
+  }
   check.o = o;
   if (sizes.n <= 1)
     add_check(arena, check, NULL, all);

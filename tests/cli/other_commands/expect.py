@@ -235,6 +235,14 @@ def check_a_line_with_a_character_that_looks_like_a_blank(t):
         t.error("test", t.file("m.pml", f"{line}\ninit {{ skip }}"), says="no-break space")
 
 
+def check_a_line_with_a_stray_word(t):
+    for words, says in [("\u00a0--expect verified", "no-break space"), (" \u2013expect verified", "dash"),
+                        (" --ltl \u201c[] x\u201d", "curly quote"), (" foo", "unexpected 'foo'"),
+                        (" --ltl", "needs a value")]:
+        said = t.error("test", t.file("m.pml", f"// cairn test:{words}\ninit {{ skip }}"), says=says).stderr
+        assert said.count("error:") == 1, said
+
+
 def check_the_name_of_a_split_formula(t):
     formula = "forall (i : 0 .. 69) { [] (asked[i] -> <> !asked[i]) }"
     t.file("m.pml", "bool asked[70];\nactive proctype P() { asked[5] = true; asked[5] = STAYS }\n"
