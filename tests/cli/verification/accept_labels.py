@@ -71,6 +71,17 @@ def check_a_label_within_an_atomic_claim_is_reported(t):
     assert "counts only if" in t.run("check", "m.pml").stderr
 
 
+def check_a_progress_label_within_an_atomic_is_reported(t):
+    loop = "do :: %s :: atomic { x == 1 -> x = 0 } od"
+    for sequence in "atomic", "d_step":
+        model(t, loop % (sequence + " { x == 0 -> progress: x = 1 }"))
+        said = t.run("check", "m.pml", status=1).stderr
+        assert said.count("a progress label within") == 1 and "put it before" in said, said
+    assert "label within" not in t.run("check", "m.pml", "--property", "safety").stderr
+    for option in "x == 0 -> progress: atomic { x = 1; y = 0 }", "atomic { x == 0 -> x = 1 }; progress: skip":
+        assert "warning" not in t.run("check", model(t, loop % option)).stderr, option
+
+
 def check_end_and_progress_labels_excuse_nothing(t):
     t.run("check", model(t, "if :: end: x == 0 -> x == 1 fi"), status=1)
     t.run("check", model(t, "do :: progress: x == 1 :: y = 1 - y od"), "--property", "progress", status=1)

@@ -36,8 +36,14 @@ static bool spin_overlooks(const struct flow_node *at) {
   return at->dstep != NULL || (flow_is_assignment(at) && !(at->status & FLOW_LAST));
 }
 
-/* Labels are tested only in stored states. Spin sees some in an atomic sequence of a process,
- * and none in that of a claim. */
+/* True if the step leads to a label with this flag, and its atomic sequence goes on there.
+ * Labels are tested only in stored states. */
+static bool passes_label(const struct flow_node *step, unsigned flag) {
+  return step->is_executed && (step->status & FLOW_ATOMIC) && step->to != NULL &&
+         (step->to->flags & flag);
+}
+
+/* Spin sees some labels in an atomic sequence of a process, and none in that of a claim. */
 void lower_warn_of_inner_labels(struct promela_lower *l) {
   static const char text[] =
       "an accept label within an atomic sequence counts only if the process stops there";
@@ -47,8 +53,7 @@ void lower_warn_of_inner_labels(struct promela_lower *l) {
       continue;
     for (uint32_t k = 0; k < f->flow.nodes.n; k++) {
       const struct flow_node *step = f->flow.nodes.at[k];
-      if (!step->is_executed || !(step->status & FLOW_ATOMIC) || step->to == NULL ||
-          !(step->to->flags & IR_ACCEPTING))
+      if (!passes_label(step, IR_ACCEPTING))
         continue;
       if (promela_is_new_remark(l->model, step->to->stmt->span, text))
         diag_warning(l->diag, step->to->stmt->span, "%s", text);
@@ -65,12 +70,28 @@ struct ir_expr *lower_accepted(struct promela_lower *l) {
   return lower_new(l, IR_ACCEPTED, (struct span){l->model->source, 0, 0});
 }
 
+static void warn_of_inner_progress(struct promela_lower *l) {
+  static const char text[] =
+      "a progress label within an atomic sequence counts only if the process stops there";
+  for (const struct lower_frame *f = l->frame; f < l->frame + l->model->proctypes.n; f++)
+    for (uint32_t k = 0; f->process != NULL && k < f->flow.nodes.n; k++) {
+      const struct flow_node *step = f->flow.nodes.at[k];
+      if (!passes_label(step, IR_PROGRESS) ||
+          !promela_is_new_remark(l->model, step->to->stmt->span, text))
+        continue;
+      diag_warning(l->diag, step->to->stmt->span, "%s", text);
+      diag_hint(l->diag, "put it before the sequence; if that starts an option, write "
+                         "'progress: skip' after it");
+    }
+}
+
 /* The same claim as Spin's: do :: true :: np_ -> break od; accept: do :: np_ od */
 void lower_progress_claim(struct promela_lower *l) {
   static const struct claim_cube cube[] = {{0, 0}, {1, 0}};
   static const struct claim_edge edge[] = {
       {0, 0, 0, &cube[0], 1, 0, 0}, {0, 1, 0, &cube[1], 1, 0, 0}, {1, 1, 1, &cube[1], 1, 0, 0}};
   static const uint32_t first[] = {0, 2, 3};
+  warn_of_inner_progress(l);
   struct ir_expr *np = lower_new(l, IR_NONPROGRESS, (struct span){l->model->source, 0, 0});
   const uint32_t atom = ir_add_atom(&l->ir, "np_", (struct span){0}, np);
   *ARENA_PUSH(l->arena, &l->ir.claims) = (struct claim){.kind = CLAIM_PROGRESS,
