@@ -13,6 +13,7 @@ static bool parses(struct loaded *l, const char *text, struct diag *diag) {
   const struct language_options how = {.include = l->how.include,
                                        .n_includes = l->how.n_includes,
                                        .as_spin = l->how.as_spin,
+                                       .no_suspects = l->how.no_suspects,
                                        .allow_c = true};
   const struct source *source =
       source_make(l->arena, l->source->name, text, (uint32_t)strlen(text));

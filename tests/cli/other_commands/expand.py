@@ -165,6 +165,12 @@ def check_refusals(t):
     t.error("expand", str(Path(t.source, "models", "leader.dve")), says="only Promela models")
 
 
+def check_suspect_text_is_expanded_on_request(t):
+    t.file("m.pml", "mtype = { a, b }; active proctype A() { bool m = b }")
+    t.error("expand", "m.pml", says="'b' is a name of mtype")
+    assert "bool m = b" in t.run("expand", "m.pml", "--warn", "no-suspect").stdout
+
+
 def check_skipped_round_waits_for_nothing(t):
     """The test of a round that opens an option is no `else`, which would wait for the options before it."""
     same(t, "bit a[2]; byte x; init { if :: x = 5 :: each (i : 0 .. 1 where a[i]) { x++ } fi; assert(x == 5) }")
