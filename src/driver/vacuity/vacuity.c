@@ -29,6 +29,7 @@ struct findings {
   bool *asks;      /* by task: its conditions are to be tested */
   uint32_t safety; /* the task that has verified the assertions and invariants, or TS_NONE */
   bool asks_safety;
+  const char *untested; /* a formula with a condition that cannot be tested, or NULL */
 };
 
 static void add(struct findings *f, struct outcome_finding finding) {
@@ -188,7 +189,12 @@ static uint32_t task_of(const struct findings *f, const struct claim_condition *
 }
 
 static bool is_wanted(void *findings, const struct claim_condition *c) {
-  return task_of(findings, c) != TS_NONE;
+  struct findings *f = findings;
+  if (task_of(f, c) == TS_NONE)
+    return false;
+  if (c->finding == NULL && c->subject != TS_NONE)
+    f->untested = f->l->ts->shape->claim[c->subject].name;
+  return true;
 }
 
 /* The texts of the claim do not outlive the call. */
@@ -254,6 +260,16 @@ static void find_all(struct findings *f) {
     f->out->is_complete = false;
 }
 
+static void explain_cut(const struct findings *f, FILE *out) {
+  fputs("note: " OUTCOME_VACUITY_CUT, out);
+  if (f->untested != NULL)
+    fprintf(out, " of '%s': check that formula without this option\n", f->untested);
+  else if (f->out->lacks_memory || stop_is_due(f->tasks->stop))
+    fputs(": raise --time or --memory\n", out);
+  else
+    fputs(" in every state: to accept the pass, leave this option out\n", out);
+}
+
 void vacuity_test(const struct job_sets *sets, uint64_t cost, struct outcome_vacuity *out) {
   const struct job_tasks *tasks = sets->tasks;
   const struct options *o = tasks->plan->o;
@@ -275,7 +291,5 @@ void vacuity_test(const struct job_sets *sets, uint64_t cost, struct outcome_vac
   arena_guard(tasks->plan->loaded->arena, NULL);
   out->is_cut = out->fails && !out->is_complete;
   if (out->is_cut)
-    fprintf(o->messages, "note: " OUTCOME_VACUITY_CUT "%s\n",
-            out->lacks_memory || stop_is_due(tasks->stop) ? ": raise --time or --memory"
-                                                          : " in every state");
+    explain_cut(&f, o->messages);
 }

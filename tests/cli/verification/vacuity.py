@@ -177,6 +177,11 @@ def check_nothing_is_said_of_states_that_were_not_seen(t):
         assert findings(t, "m.pml", text, *options, status=3) == []
 
 
+def check_a_formula_that_cannot_be_tested_is_named(t):
+    t.file("m.pml", "byte n; init { n++; n++ }\nltl grows { [] (n > old(n) -> n > 0) } ltl low { [] (n > 1 -> n < 3) }")
+    assert "every condition of 'grows': check that" in t.run("check", "m.pml", "--fail-vacuous", status=3).stderr
+
+
 def check_outputs(t):
     model, other = t.file("m.pml", LAMP + "ltl f { [] (broken -> i < 3) }\n"), t.file("other.pml", LAMP)
     line = "vacuous: ltl f: the premise 'broken' is never true (m.pml:3)"
