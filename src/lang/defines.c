@@ -14,6 +14,17 @@ static bool are_alternatives(const char *a, const char *b) {
          strcmp(a + stem + strspn(a + stem, digits), b + stem + strspn(b + stem, digits)) == 0;
 }
 
+/* True of NDEBUG and DEBUG, or UNSAFE and SAFE. */
+static bool negates(const char *a, const char *b) {
+  static const char *const prefix[] = {"N", "NO", "NON", "NOT", "UN", "IN", "DIS"};
+  for (size_t i = 0; i < COUNT_OF(prefix); i++) {
+    const size_t n = strlen(prefix[i]);
+    if (strncasecmp(a, prefix[i], n) == 0 && strcmp(a + n + (a[n] == '_' ? 1 : 0), b) == 0)
+      return true;
+  }
+  return false;
+}
+
 const char *defines_intended(const char *define, const char *const *macro, uint32_t n) {
   const size_t length = strcspn(define, "=");
   char name[DIAG_COMPARED];
@@ -23,5 +34,8 @@ const char *defines_intended(const char *define, const char *const *macro, uint3
       return macro[i];
   const char *closest = diag_closest(name, macro, n);
   const bool is_switch = define[length] == '\0';
-  return closest != NULL && is_switch && are_alternatives(name, closest) ? NULL : closest;
+  if (closest != NULL && is_switch &&
+      (are_alternatives(name, closest) || negates(name, closest) || negates(closest, name)))
+    return NULL;
+  return closest;
 }

@@ -122,6 +122,13 @@ def check_misspelt_macros(t):
         assert "warning: -D" in t.run("check", "m.pml", "-D", define).stderr, define
 
 
+def check_the_opposite_of_a_macro_is_no_misspelling(t):
+    for define, tested in ("NDEBUG", "DEBUG"), ("UNSAFE", "SAFE"), ("NO_TIMEOUT", "TIMEOUT"), ("DEBUG", "NDEBUG"):
+        t.file("m.pml", f"#ifdef {tested}\n#endif\ninit {{ skip }}")
+        assert "warning: -D" in t.run("check", "m.pml", "-D", define).stderr, define
+    t.error("check", t.file("m.pml", "#define USERS 1\ninit { USERS }"), "-D", "NUSERS=2", says="did you mean 'USERS'?")
+
+
 def check_numbers_that_an_index_can_have(t):
     model = "bit b; active [2] proctype L() { b = 1 } "
     model += "active [2] proctype U() { byte i = 1 - _pid, k = i; k = 2; cs: %s }"
