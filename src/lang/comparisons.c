@@ -37,8 +37,11 @@ void comparison_warn_constant(struct diag *diag, const struct comparison *c) {
 }
 
 void comparison_report_chain(struct diag *diag, bool is_tolerant, struct span span,
-                             const char *conjunction) {
+                             enum ir_expr_kind op, const char *conjunction) {
   diag_add(diag, diag_refusal(is_tolerant), span,
            "comparisons do not chain: the second one compares the result of the first, 0 or 1");
-  diag_hint(diag, "for a <= x <= b, write a <= x %s x <= b", conjunction);
+  if (ir_is_order(op))
+    diag_hint(diag, "for a <= x <= b, write a <= x %s x <= b", conjunction);
+  else
+    diag_hint(diag, "for a == b == c, write a == b %s b == c, or (a == b) == c", conjunction);
 }

@@ -21,8 +21,9 @@ struct comparison {
 bool comparison_is_constant(const struct comparison *);
 void comparison_warn_constant(struct diag *, const struct comparison *);
 
-/* Reports a chain such as a <= x <= b. `conjunction` is the language's operator. */
-void comparison_report_chain(struct diag *, bool is_tolerant, struct span,
+/* Reports a chain such as a <= x <= b, whose last operator is `op`. `conjunction` is the
+ * language's operator. */
+void comparison_report_chain(struct diag *, bool is_tolerant, struct span, enum ir_expr_kind op,
                              const char *conjunction);
 
 #endif

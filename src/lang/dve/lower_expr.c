@@ -296,7 +296,7 @@ static void warn_of_comparison(struct dve_lower *l, const struct dve_expr *e,
   const struct ir_expr *number = a->kind == IR_CONST ? a : b, *other = number == a ? b : a;
   const bool is_in_property = l->in_assertion || l->scope == NULL || l->scope->is_property;
   if (is_comparison_chain(e))
-    comparison_report_chain(l->diag, l->model->is_tolerant, e->span, "and");
+    comparison_report_chain(l->diag, l->model->is_tolerant, e->span, e->op, "and");
   if (l->model->no_suspects || e == l->first_link) /* the message on its chain covers it */
     return;
   if (number->kind != IR_CONST || (other->kind != IR_VARIABLE && other->kind != IR_ELEMENT))

@@ -103,9 +103,13 @@ def check_always_before_an_implication(t):
 def check_chained_comparisons(t):
     head = "byte x = 9, y, a[2];\n"
     for text in ["init { assert(0 <= x <= 3) }", "init { a[3 > x > 0] = 1 }", "init { byte z = 0 < x < 3 }",
-                 "init { assert(x == y == 0 || true) }", "let low(n) = 0 <= n <= 3; init { assert(low(9)) }",
+                 "let low(n) = 0 <= n <= 3; init { assert(low(9)) }",
                  "init { each (i : 0 .. 5 where 1 < i < 4) { skip } }", "#if 0 < 5 < 3\n#endif\ninit { skip }"]:
         t.error("check", t.file("m.pml", head + text), "--warn", "no-suspect", says="write a <= x && x <= b")
+    for chain in "x == y == 0", "x != y != a[0]":
+        t.error("check", t.file("m.pml", head + f"init {{ assert({chain}) }}"), says="write a == b && b == c")
+    t.run("check", t.file("m.pml", head + "bit b;\n#if 2 == 2 == 1\ninit { assert(x == y == b) }\n#endif"))
+    t.run("check", t.file("m.dve", HOUSE % "assert quiet: door == 1 == 0;"))
     t.file("m.pml", head + "init { assert((0 <= x) <= 3 && (x > 0 == y < 1)) }")
     t.run("check", "m.pml")
     for option, text in ("--invariant", "0 <= x <= 3"), ("--reachable", "0 <= x <= 3"), ("--ltl", "[] (0 <= x <= 3)"):

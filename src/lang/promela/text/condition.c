@@ -292,7 +292,8 @@ static struct value read_binary(struct reader *r, int precedence, bool evaluated
     const enum promela_token_kind kind = r->at->kind;
     const bool is_order = ir_is_order(promela_binary_operator(kind));
     if (was_order && is_order && r->pp->options.needs_defines) {
-      comparison_report_chain(r->pp->diag, false, r->at->position.span, "&&");
+      comparison_report_chain(r->pp->diag, false, r->at->position.span,
+                              promela_binary_operator(kind), "&&");
       r->pp->failed = true;
     }
     was_order = is_order;
