@@ -55,7 +55,7 @@ MAY_INCLUDE = {
 # Subfolders, lowest first: each may use those before it. "." stands for the modules of the folder itself; without
 # it the folder may hold only headers, which are shared by all its subfolders.
 ORDER = {
-    "driver": ["config", "load", "cluster", "methods", "plan", "checkpoint", "output", "observe", "attempt", "job", "nets",
+    "driver": ["config", "load", "lines", "refine", "cluster", "methods", "plan", "checkpoint", "output", "observe", "attempt", "job", "nets",
                "symbolic", "vacuity", "schedule", "."],
     "ir": ["model", "layout", "weak", "deps", "opt", "symmetry", "step", "explain", "values", "backward"],
     "net": [".", "decide"],
@@ -64,7 +64,7 @@ ORDER = {
     "search": ["measure", "stack", "nodes", "frontier", "forget", "reduce", "error", "tree", "migration", "cycles",
                "shorten", "parallel", "symbolic"],
     "search/reduce": ["commute", "por", "proviso", "."],
-    "ts": [".", "product", "describe", "check"],
+    "ts": [".", "product", "describe", "refine", "check"],
 }
 # Here the folder's own modules stand outside the order: they both drive the subfolders and serve them.
 UNORDERED_MODULES = {"search"}
@@ -81,7 +81,7 @@ PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/pl
                "job_file", "follow")}}
 # They resolve the options, compare them with a checkpoint's or a language's, change them for a pass, or guard outputs.
 COMMAND_LINES = ("driver/config/", "driver/checkpoint/resume.c", "driver/load/applicable.c", "driver/load/buffers.c",
-                 "driver/output/outputs.c", "driver/output/target.c")
+                 "driver/lines/", "driver/output/outputs.c", "driver/output/target.c")
 OPTION_VALUE = re.compile(r"\bstruct option_value\b|\[OPTION_|\boptions_(?:next|has_value|any_given)\(")
 SYSTEM = "base/system"
 # Only this file starts child processes, through SYSTEM.

@@ -21,7 +21,14 @@ const NEW = [
 
 const read = path => readFileSync(path, "utf8");
 
-/** A model's title is the start of its first comment, and it starts with the --property of its first test, if that begins with one. */
+/** The --property or the --refines with which a model's first test begins, and the file of the latter. */
+function firstTest(text) {
+  const [, property = "", specification] = /cairn test: (?:(--property \S+)|--refines (\S+))?/.exec(text) ?? [];
+  if (specification === undefined) return { settings: { property } };
+  return { settings: { options: `--refines ${specification}` }, others: [{ name: specification, text: read(`../models/${specification}`) }] };
+}
+
+/** A model's title is the start of its first comment. */
 function examples() {
   const tutorial = TUTORIAL.map(([name, title, settings]) =>
     ({ group: "Tutorial", title: `${name}: ${title}`, name, text: read(`../models/${name}`), settings }));
@@ -30,7 +37,7 @@ function examples() {
     .map(({ name, text }) => ({
       group: name.endsWith(".dve") ? "Examples in DVE" : "Examples in Promela",
       title: `${name}: ${/^\/[/*] (.*?)(?:[:,.]| \(| with |$)/m.exec(text.replace(/, stage \d+ of \S+/, " –"))[1]}`, name, text,
-      settings: { property: /cairn test: (--property \S+)?/.exec(text)?.[1] ?? "" },
+      ...firstTest(text),
     }));
   const linked = new Set([...(read(GUIDES.modelling) + read(GUIDES.patterns)).matchAll(/\]\(\S*models\/(\S+?)\)/g)].map(([, name]) => name));
   const stages = [...linked].flatMap(name => others.filter(other => other.name === name)).map(model => ({ ...model, group: "Guide to modelling" }));

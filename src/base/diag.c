@@ -182,6 +182,16 @@ void diag_relocate(struct diag *diag, const struct source *part, struct span who
   }
 }
 
+void diag_append(struct diag *diag, struct diag *other) {
+  *diag->end = other->first;
+  diag->end = other->first != NULL ? other->end : diag->end;
+  diag->last = NULL;
+  for (size_t i = 0; i < COUNT_OF(diag->n); i++)
+    diag->n[i] += other->n[i];
+  diag->n_repeated_errors += other->n_repeated_errors;
+  *other = (struct diag){.arena = other->arena, .end = &other->first};
+}
+
 uint32_t diag_errors(const struct diag *diag) {
   return diag->n[DIAG_ERROR] + diag->n_repeated_errors;
 }

@@ -38,6 +38,9 @@ void diag_hint(struct diag *, const char *format, ...) __attribute__((format(pri
  * span. */
 void diag_relocate(struct diag *, const struct source *part, struct span);
 
+/* Moves the messages of another list in the same arena to the end. */
+void diag_append(struct diag *, struct diag *other);
+
 uint32_t diag_errors(const struct diag *);
 void diag_print(const struct diag *, FILE *, bool color);
 

@@ -6,7 +6,7 @@ installed_only = is_browser ? files('browser.c') : files(
   'conform/only.c', 'conform/reading.c', 'conform/report.c', 'conform/split.c', 'conform/spool.c',
   'conform/stretches.c', 'conform/summary.c', 'conform/words.c',
   'cover/choice.c', 'cover/collect.c', 'cover/cover.c', 'cover/files.c', 'cover/goals.c',
-  'runs/invariants.c', 'runs/lines.c', 'runs/patterns.c', 'runs/runs.c', 'runs/search.c',
+  'runs/invariants.c', 'runs/runs.c', 'runs/search.c',
   'editor/checks.c', 'editor/dap.c', 'editor/diagnostics.c', 'editor/includers.c', 'editor/lsp.c',
   'editor/navigation.c', 'editor/places.c', 'editor/query.c', 'editor/recording.c', 'editor/rpc.c', 'editor/view.c',
   'editor/workspace.c',
@@ -39,7 +39,7 @@ cli_lib = static_library('cli', installed_only, topics, files(
   'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',
   'trail/columns.c', 'trail/expression.c',
   'trail/display.c', 'trail/follow.c', 'trail/follow_print.c', 'trail/open_trail.c', 'trail/trail.c',
-), include_directories: include, c_args: [version_flag] + traced, dependencies: external + [pcre2],
+), include_directories: include, c_args: [version_flag] + traced, dependencies: external,
   override_options: cold)
 
 # Not in bin, where it would shadow Spin: users put this directory on their PATH.

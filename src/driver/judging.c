@@ -6,6 +6,7 @@
 
 #include "driver/output/print.h"
 #include "driver/plan/expect.h"
+#include "driver/refine/refinement.h"
 #include "driver/schedule/schedule.h"
 
 #include "base/clock.h"
@@ -78,6 +79,8 @@ static struct attempt *summarise(struct driver *d) {
   d->result.outcome = d->outcome = &d->summary.shown->outcome;
   d->outcome->implies_labels = d->plan.config->properties.implies_labels &&
                                (d->loaded.language->supports & LANGUAGE_SPIN);
+  if (d->loaded.refinement != NULL)
+    d->outcome->refinement = refinement_report(d->loaded.refinement);
   d->result.property = d->summary.answer;
   d->result.n_properties = d->summary.n_answers;
   d->result.passes_within_bound = passes_within_bound(d);

@@ -4,6 +4,7 @@
 #include "driver/observe/flaws.h"
 #include "driver/observe/queries.h"
 #include "driver/output/outputs.h"
+#include "driver/refine/refinement.h"
 
 #include "base/terminal.h"
 #include "upgrade/old_checkpoint.h"
@@ -102,7 +103,8 @@ static void instruct_loader(struct driver *d) {
 static bool parse(struct driver *d) {
   struct loaded *l = &d->loaded;
   instruct_loader(d);
-  if (!loaded_parse(l, d->plan.invariant, d->plan.n_invariants) || !queries_load(&d->plan))
+  if (!loaded_parse(l, d->plan.invariant, d->plan.n_invariants) || !queries_load(&d->plan) ||
+      (l->how.specification != NULL && !refinement_open(l, l->o, d->job.stop.deadline)))
     return driver_fail_as_loader(d);
   const char *why = driver_is_follower(d) ? NULL : outputs_refusal(l, d->checkpoint.write);
   d->has_refused_output = why != NULL;

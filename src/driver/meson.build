@@ -1,4 +1,5 @@
-driver_lib = static_library('driver', files(
+patterns = files(is_browser ? 'lines/no_patterns.c' : 'lines/patterns.c')
+driver_lib = static_library('driver', patterns, files(
   'driver.c', 'exploration.c', 'follow.c', 'job_file.c', 'judging.c', 'loading.c', 'passes.c', 'planning.c', 'readings.c',
   'reporting.c', 'searching.c', 'single_claim.c', 'state.c', 'summary.c',
   'config/config.c', 'config/front_end.c',
@@ -10,6 +11,7 @@ driver_lib = static_library('driver', files(
   'job/job_aside.c', 'job/job_audit.c', 'job/job_begin.c', 'job/job_keep.c', 'job/job_open.c', 'job/job_search.c', 'job/job_shorten.c',
   'job/reporter.c', 'job/restart.c', 'job/sets.c', 'job/shared_results.c', 'job/sharing.c', 'job/stop.c',
   'job/tasks.c', 'job/tasks_check.c',
+  'lines/lines.c',
   'load/applicable.c', 'load/buffers.c', 'load/claim_names.c', 'load/exempt.c', 'load/headers.c', 'load/loader.c',
   'load/variants.c',
   'methods/methods.c', 'methods/pilot.c', 'methods/reductions.c',
@@ -17,6 +19,7 @@ driver_lib = static_library('driver', files(
   'observe/flaws.c', 'observe/observers.c', 'observe/queries.c', 'observe/visitor.c',
   'output/outputs.c', 'output/print.c', 'output/rerun.c', 'output/screen.c', 'output/target.c',
   'plan/expect.c', 'plan/external.c', 'plan/net_plan.c', 'plan/plan.c', 'plan/stages.c', 'plan/threads.c',
+  'refine/explain.c', 'refine/observer.c', 'refine/refinement.c', 'refine/results.c',
   'schedule/activities.c', 'schedule/beside.c', 'schedule/bounded.c', 'schedule/cores.c', 'schedule/cpu.c',
   'schedule/nets.c', 'schedule/plain.c', 'schedule/probes.c', 'schedule/restarts.c', 'schedule/rounds.c', 'schedule/slices.c',
   'schedule/schedule.c', 'schedule/symbolic.c', 'schedule/turns.c', 'schedule/waiting.c',

@@ -175,7 +175,8 @@ static const struct attempt *choose_shown(struct summary *s, const struct job_ta
     return tasks->at[0].attempt;
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
     const struct attempt *a = is_reported(tasks, i) ? tasks->at[i].attempt : NULL;
-    if (a != NULL && (shown == NULL || severity(a) > severity(shown)))
+    const bool wins_ties = plan_is_refinement(tasks->plan, &tasks->plan->task[i]);
+    if (a != NULL && (shown == NULL || severity(a) + wins_ties > severity(shown)))
       shown = a;
   }
   return shown;

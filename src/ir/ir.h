@@ -143,8 +143,19 @@ static inline bool ir_awaits_offer(const struct ir_model *m, const struct ir_ope
 void ir_add_invariant(struct ir_model *, const struct source *, struct ir_expr *condition);
 void ir_add_measure(struct ir_model *, const struct source *, struct ir_expr *value);
 
-/* Lets a monitor read all that a model with instances prints. Call before ir_layout(). */
-void ir_add_monitor(struct ir_model *, const struct ts_monitor *);
+/* The next four are for models with instances, before ir_layout(). */
+
+/* Gives the model the state of a monitor, which reads all prints or else none. */
+void ir_add_monitor(struct ir_model *, const struct ts_monitor *, bool reads_prints);
+/* Adds each value as a measure, and makes the reductions preserve their sequence. */
+void ir_add_shown(struct ir_model *, const struct ir_shown *, uint32_t n);
+/* Removes the invariants and claims. On request, assertions and the trace no longer fail. */
+void ir_drop_properties(struct ir_model *, bool with_assertions);
+/* Adds the claim that stands for refinement. */
+void ir_add_refinement(struct ir_model *);
+
+/* The format that the edge prints, or NULL. */
+const char *ir_edge_format(const struct ir_edge *);
 
 /* Adds an atomic proposition and returns its number. The atoms of one claim must be added
  * consecutively. */

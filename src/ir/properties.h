@@ -130,6 +130,11 @@ struct ir_monitor {
   const struct ir_expr *element[2]; /* the elements of `state` */
 };
 
+/* A value that is compared with a specification, as two trees that share no node. */
+struct ir_shown {
+  struct ir_expr *value, *copy;
+};
+
 /* A numeric expression that the user wants evaluated in each state. */
 struct ir_measure {
   const char *text;

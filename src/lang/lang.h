@@ -37,6 +37,9 @@ struct language_options {
   const char *const *claim_file; /* read after the model */
   const char *const *link;       /* files and compiler arguments for embedded C */
   uint32_t n_includes, n_claim_files, n_links;
+  const char *specification; /* the file of --refines, or NULL */
+  /* The other file of such a check, to which the defines apply too. The loader reads it. */
+  const struct source *companion;
   /* Accepts text that cannot mean what it says, such as a -D that the model redefines. For
    * `cairn spin`, for mutants, and for the commands of trails and checkpoints. */
   bool is_tolerant;

@@ -15,7 +15,7 @@ if tcc.found() and tcc_path.startswith('/') and not is_macos
   tcc_shared = custom_target('tcc_shared', output: 'libtcc_shared.a',
     command: [find_program('objcopy'), '--redefine-sym', 'stdout=cairn_tcc_stdout', '--redefine-sym',
       'stderr=cairn_tcc_stderr', '--redefine-sym', 'environ=cairn_tcc_environ', tcc_path, '@OUTPUT@'])
-  shared_needs = {'sources': 'libtcc.c', 'link_with': tcc_shared, 'dependencies': [xxhash, gmp, jansson, zstd] + c_library}
+  shared_needs = {'sources': 'libtcc.c', 'link_with': tcc_shared, 'dependencies': [xxhash, gmp, jansson, pcre2, zstd] + c_library}
 else
   shared_needs = {'dependencies': external}
 endif
@@ -29,7 +29,7 @@ archive = custom_target('libcairn.a', output: 'libcairn.a',
   command: [files('archive'), host_machine.system(), '@OUTPUT@', parts], depends: parts, install: true, install_dir: 'lib')
 
 private_libraries = []
-foreach name, is_linked : {'tcc': tcc.found(), 'xxhash': true, 'gmp': true, 'jansson': true, 'zstd': true,
+foreach name, is_linked : {'tcc': tcc.found(), 'xxhash': true, 'gmp': true, 'jansson': true, 'pcre2-8': true, 'zstd': true,
     'dl': dl.found(), 'm': math.found(), 'rt': rt.found(), 'iconv': iconv.type_name() != 'builtin'}
   private_libraries += is_linked ? ['-l' + name] : []
 endforeach

@@ -161,6 +161,20 @@ static bool check_weak_memory(struct options *o) {
   return true;
 }
 
+static bool check_refinement(struct options *o) {
+  static const enum option unsupported[] = {OPTION_CHECKPOINT, OPTION_RESUME, OPTION_MPI};
+  const struct option_value *v = o->value;
+  const enum option selects = v[OPTION_ONLY_LINES].given ? OPTION_ONLY_LINES : OPTION_IGNORE;
+  if (o->command == COMMAND_CHECK && v[selects].given && !v[OPTION_REFINES].given)
+    return options_fail(o, "--%s selects the lines for --refines: add that, or leave it out",
+                        options_entry(selects)->name);
+  for (uint32_t i = 0; i < COUNT_OF(unsupported) && v[OPTION_REFINES].given; i++)
+    if (v[unsupported[i]].given)
+      return options_fail(o, "--refines does not support --%s: leave that out",
+                          options_entry(unsupported[i])->name);
+  return true;
+}
+
 /* The names of properties are checked once the model is loaded (driver/plan/expect.c). */
 static bool check_expectations(struct options *o) {
   const char *overall = NULL;
@@ -241,7 +255,7 @@ static bool check_conflicts(struct options *o) {
                           options_entry(clash[i].b)->name, options_entry(clash[i].a)->name,
                           clash[i].why);
   return check_files(o) && check_values(o) && check_numbering(o) && check_weak_memory(o) &&
-         check_expectations(o);
+         check_refinement(o) && check_expectations(o);
 }
 
 bool options_parse(struct options *o, int argc, char **argv, struct option_given *buffer) {

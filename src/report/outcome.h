@@ -122,7 +122,13 @@ struct outcome_claim {
 
 /* A reason why a property holds only vacuously. */
 struct outcome_finding {
-  enum { OUTCOME_CONDITION, OUTCOME_INITIAL, OUTCOME_LABEL, OUTCOME_ASSERTION } kind;
+  enum {
+    OUTCOME_CONDITION,
+    OUTCOME_INITIAL,
+    OUTCOME_LABEL,
+    OUTCOME_ASSERTION,
+    OUTCOME_UNMATCHED
+  } kind;
   uint32_t property; /* its index in outcome.claim, or 0 if that list is empty */
   const char *text;
   struct ts_position position;
@@ -180,6 +186,16 @@ struct outcome_plain {
   enum outcome_verdict verdict;
 };
 
+/* What --refines has compared. */
+struct outcome_refinement {
+  const char *specification; /* its file */
+  bool observes_lines, has_patterns;
+  const char *const *shown;
+  const char *const *hidden;                 /* globals of both files that it does not show */
+  const struct ts_statement *const *dropped; /* prints of either file whose lines never count */
+  uint32_t n_shown, n_hidden, n_dropped;
+};
+
 struct outcome_cpu;
 
 struct outcome {
@@ -187,8 +203,9 @@ struct outcome {
   const struct outcome_cpu *cpu; /* NULL if nothing was searched */
   struct audit_summary audit;
   struct outcome_vacuity vacuity;
-  const struct cuts *cuts;             /* those that the searches have met; or NULL */
-  const struct outcome_values *values; /* [n_values] */
+  const struct outcome_refinement *refinement; /* NULL without --refines */
+  const struct cuts *cuts;                     /* those that the searches have met; or NULL */
+  const struct outcome_values *values;         /* [n_values] */
   uint32_t n_values;
   struct outcome_expectations expectations;
   struct outcome_profile profile;
@@ -398,7 +415,8 @@ bool outcome_print_unreached(const struct outcome *, enum outcome_unreached, FIL
 struct json;
 void outcome_write_run_json(const struct outcome *, FILE *);
 void outcome_write_run(const struct outcome *, struct json *, const char *key);
-/* The safety properties that searches for claims have left open, as an array. */
+/* The safety properties that searches for claims have left open, and the claims that the
+ * options leave out, as two arrays. */
 void outcome_write_not_covered(const struct outcome *, struct json *);
 /* The whole JSON object. */
 void outcome_write_json(const struct outcome *, FILE *);

@@ -23,6 +23,7 @@
 #include "search/migration/migration.h"
 #include "search/polling.h"
 #include "search/reduce/choose.h"
+#include "search/reduce/covering.h"
 #include "search/save.h"
 #include "search/step.h"
 #include "search/tree/tree.h"
@@ -130,6 +131,9 @@ static void submit(struct worker *w, struct open_range *range) {
                !proviso_needs_store(w) && s->requests == NULL;
   if (ahead && range->request == OPEN_FIRST && range->from < range->to)
     fire_ahead(w, range);
+  if (w->reducer.covering != NULL && !search_defers(s))
+    s->result->covered +=
+        covering_apply(w->reducer.covering, s->hash, range->rows, w->reducer.uses_por);
   if (w->reducer.tentative.n > 0 && !confirm_sets(w, range))
     return;
   if (store_range(w, range))

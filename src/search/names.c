@@ -44,7 +44,8 @@ enum search_error_kind search_property_error(const struct ts_property *property)
   static const enum search_error_kind kind[] = {[TS_PROPERTY_ASSERTION] = SEARCH_ASSERTION,
                                                 [TS_PROPERTY_INVARIANT] = SEARCH_INVARIANT,
                                                 [TS_PROPERTY_CLAIM] = SEARCH_CLAIM,
-                                                [TS_PROPERTY_FORMULA] = SEARCH_CLAIM};
+                                                [TS_PROPERTY_FORMULA] = SEARCH_CLAIM,
+                                                [TS_PROPERTY_OBSERVED] = SEARCH_CLAIM};
   return kind[property->kind];
 }
 
@@ -67,9 +68,20 @@ enum search_error_kind search_fault_error(const struct ts_shape *shape,
   const struct ts_fault none = {0};
   const struct ts_fault *fault =
       edge->fault < shape->n_faults ? &shape->fault[edge->fault] : &none;
+  if (fault->is_rejection)
+    return SEARCH_CLAIM;
   if ((edge->kind == TS_MODEL_ERROR || fault->has_successor) && !fault->is_assertion)
     return fault->is_exclusive ? SEARCH_EXCLUSIVE : SEARCH_MODEL_ERROR;
   return fault->is_trace ? SEARCH_CLAIM : SEARCH_ASSERTION;
+}
+
+bool search_is_rejection(const struct ts_shape *shape, const struct search_error *error) {
+  if (error->kind != SEARCH_CLAIM)
+    return false;
+  return error->in_last_event
+             ? error->index < shape->n_faults && shape->fault[error->index].is_rejection
+             : error->index < shape->n_properties &&
+                   shape->property[error->index].kind == TS_PROPERTY_OBSERVED;
 }
 
 const char *search_limit_text(enum search_limit limit) {

@@ -68,6 +68,16 @@ struct search_forget_options {
 };
 
 /* Reductions that exploit commuting events. */
+/* How one set of a specification compares with another. */
+enum search_inclusion { SEARCH_SET_INCLUDED, SEARCH_SET_LARGER, SEARCH_SET_OTHER };
+
+/* For search/reduce/covering.h. */
+struct search_covering {
+  enum search_inclusion (*compare)(void *context, uint32_t first, uint32_t second); /* NULL: off */
+  void *context;
+  uint32_t slot; /* that holds the number of a set */
+};
+
 struct search_reduce_options {
   const struct reduction_kind *kind; /* NULL: all events are fired */
   /* applied on top of partial order reduction, to skip events by how a state was discovered; or
@@ -83,6 +93,9 @@ struct search_reduce_options {
   uint64_t judge_at;
   struct por_check *check; /* receives each expansion (ts/check/por_check.h); or NULL */
   bool is_audited;         /* the result gets a sample of the expansions */
+  /* It applies only in a sequential breadth-first search for safety that keeps its states, and
+   * has no other reduction than partial order reduction. */
+  struct search_covering covering;
 };
 
 #define SEARCH_FEW_VISITS 10000u

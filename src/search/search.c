@@ -13,6 +13,7 @@
 #include "search/open.h"
 #include "search/polling.h"
 #include "search/reduce/apply.h"
+#include "search/reduce/covering.h"
 #include "search/save.h"
 #include "search/shorten/trails.h"
 #include "search/tree/tree.h"
@@ -98,6 +99,15 @@ static uint32_t visit(void *context, struct rows *rows, uint32_t from, uint32_t 
   return to;
 }
 
+/* Each row that has been fired must soon be stored, and stay. */
+static bool may_cover(const struct worker *w) {
+  const struct search_options *o = w->search->options;
+  return o->reduce.covering.compare != NULL && o->engine == NULL &&
+         o->order.kind == frontier_by_name("bfs") && o->parallel.partitions == 0 &&
+         o->forget.kind == NULL && o->reduce.check == NULL && w->reducer.secondary == NULL &&
+         (o->reduce.kind == NULL || w->reducer.uses_por);
+}
+
 bool search_open_parts(struct search *s) {
   struct worker *w = s->worker;
   const struct engine *engine = w->engine;
@@ -111,6 +121,8 @@ bool search_open_parts(struct search *s) {
   if (s->options->reduce.kind != NULL &&
       !reducer_open(&w->reducer, s->shape, s->options, s->budget))
     return false;
+  if (may_cover(w)) /* without the memory, the search only stores more states */
+    w->reducer.covering = covering_open(&s->options->reduce.covering, s->shape, s->budget);
   w->stats.por.is_used = w->reducer.uses_por;
   if (s->options->reduce.is_audited || s->resumes_samples) {
     s->result->samples = samples_open(s->shape, s->budget);

@@ -49,7 +49,7 @@ enum search_error_kind {
   SEARCH_INVARIANT,
   SEARCH_MODEL_ERROR,
   SEARCH_INVALID_END, /* a deadlock in a model with valid end states */
-  SEARCH_CLAIM,       /* a claim reached its end, or a formula fails on every continuation */
+  SEARCH_CLAIM, /* a claim has ended, a formula has failed for good, or a monitor rejects */
   SEARCH_ACCEPTANCE,  /* a cycle with all acceptance marks */
   SEARCH_NONPROGRESS, /* an accepting cycle of the non-progress claim */
   SEARCH_EXCLUSIVE,   /* a model error: a channel that another process declared exclusive */
@@ -115,6 +115,7 @@ struct search_result {
   struct search_stats stats;
   struct search_parallel parallel;
   uint64_t work;                  /* events and expansions */
+  uint64_t covered;               /* successors that reduce.covering has skipped */
   const struct store_kind *store; /* the store in use at the end */
   struct search_migration migration[SEARCH_MAX_MIGRATIONS];
   uint32_t n_migrations;
@@ -240,6 +241,8 @@ enum search_error_kind search_cycle_error(const struct claim *);
 enum search_error_kind search_flaw_error(uint32_t index);
 /* The kind of error for an event with a fault. */
 enum search_error_kind search_fault_error(const struct ts_shape *, const struct ts_edge *);
+/* True if the error is an observation that a specification does not allow. */
+bool search_is_rejection(const struct ts_shape *, const struct search_error *);
 const char *search_limit_text(enum search_limit); /* "the memory budget was reached" … */
 
 /* The cost that shortening a trail is worth, after searches of this cost. */

@@ -50,7 +50,8 @@ enum claim_kind {
   CLAIM_NEVER,      /* written as an automaton in the model */
   CLAIM_AUTOMATON,  /* an automaton from another tool */
   CLAIM_ACCEPTANCE, /* accepts runs that pass an `accept` label infinitely often */
-  CLAIM_PROGRESS    /* accepts runs that pass `progress` labels only finitely often */
+  CLAIM_PROGRESS,   /* accepts runs that pass `progress` labels only finitely often */
+  CLAIM_REFINEMENT  /* only names its task, which searches an observed model and no product */
 };
 
 /* Describes a claim that is violated by the states in which some condition of another property
@@ -181,6 +182,8 @@ struct claim {
 /* A suffix for the name of a Promela formula. It selects the claim as Spin's verifier runs
  * it. */
 #define CLAIM_AS_SPIN "+spin"
+
+#define CLAIM_REFINEMENT_NAME "refinement"
 
 /* True if the claim checks `accept` or `progress` labels, and is not a named claim. */
 static inline bool claim_is_label(const struct claim *claim) {

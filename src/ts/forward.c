@@ -27,6 +27,11 @@ static int32_t forward_ends(const struct ts *ts, const uint8_t *state, uint32_t 
   return ts_code(inner)->ends(inner, state, length);
 }
 
+static void forward_initial_cuts(const struct ts *ts, uint64_t *truncated) {
+  const struct ts *inner = inner_of(ts);
+  ts_code(inner)->initial_cuts(inner, truncated);
+}
+
 static int32_t forward_measure(const struct ts *ts, const uint8_t *state, uint32_t length,
                                uint32_t which) {
   const struct ts *inner = inner_of(ts);
@@ -96,6 +101,7 @@ void forward_open(struct forward *f, const struct ts *inner) {
   f->code.violated = forward_violated;
   f->code.steps = code->steps == NULL ? NULL : forward_steps;
   f->code.ends = code->ends == NULL ? NULL : forward_ends;
+  f->code.initial_cuts = code->initial_cuts == NULL ? NULL : forward_initial_cuts;
   f->code.measure = code->measure == NULL ? NULL : forward_measure;
   f->code.letter = code->letter == NULL ? NULL : forward_letter;
   f->code.allows = code->allows == NULL ? NULL : forward_allows;

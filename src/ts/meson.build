@@ -12,4 +12,5 @@ ts_lib = static_library('ts', files(
   'product/backward.c', 'product/claim_sccs.c', 'product/claim_steps.c', 'product/cycle_proviso.c',
   'product/invariant.c', 'product/open.c', 'product/premises.c',
   'product/product.c', 'product/shape.c',
+  'refine/answers.c', 'refine/monitored.c', 'refine/subsets.c',
 ), include_directories: include, dependencies: external)

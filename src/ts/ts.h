@@ -88,6 +88,7 @@ struct ts_variable { /* a variable, array, control location or channel part */
   bool is_hidden;   /* omitted from reports, as where the model prints its own states */
   bool is_internal; /* the number of processes, the type of one, or the counter of a loop */
   bool is_priority; /* of a process */
+  bool is_monitor;  /* the state of ts.monitor, whose values only number things */
   /* The pattern for an element's name, with "[]" for each index ("r[].in.a[]"), and the number
    * of values of each index. If NULL, an element is written as the name with one index. */
   const char *element;
@@ -164,8 +165,9 @@ struct ts_action {
 enum ts_property_kind {
   TS_PROPERTY_ASSERTION,
   TS_PROPERTY_INVARIANT,
-  TS_PROPERTY_CLAIM,  /* in a product: a never claim has terminated */
-  TS_PROPERTY_FORMULA /* in a product: every continuation violates the formula */
+  TS_PROPERTY_CLAIM,   /* in a product: a never claim has terminated */
+  TS_PROPERTY_FORMULA, /* in a product: every continuation violates the formula */
+  TS_PROPERTY_OBSERVED /* under refinement: the specification allows the initial values */
 };
 
 struct ts_property { /* must hold in every state */
@@ -209,7 +211,7 @@ struct ts_fault {
   bool is_exclusive;  /* a model error that is reported as a violated `xr` or `xs` */
   bool is_index;      /* a model error that an index out of range may cause */
   bool is_channel;    /* a model error that a value which is no channel may cause */
-  bool is_rejection;  /* no error: a monitor has rejected the output */
+  bool is_rejection;  /* a monitor has rejected the output */
   bool has_successor; /* its event may have a successor without being a failed assertion */
   bool is_late;       /* numbered after the other faults, whose numbers older trails rely on */
 };
@@ -296,6 +298,7 @@ enum ts_flaw {
   TS_FLAWS = 8
 };
 
+struct observations_source;
 struct ts_control;
 struct ts_explain;
 struct ts_facts;
@@ -325,7 +328,8 @@ struct ts_notes {
   const struct ts_printer *printer; /* may be NULL */
   const struct ts_explain *explain; /* ts/describe/explain.h, or NULL */
   const struct ts_weak *weak;       /* ts/weak.h; NULL under sequential consistency */
-  const char *const *unselected;    /* names of claims in the text that were not loaded */
+  const struct observations_source *observations; /* set only under ts/refine/monitored.h */
+  const char *const *unselected; /* names of claims in the text that were not loaded */
   uint32_t n_unselected;
   const char *const *exempt; /* names of the templates to which fairness does not apply */
   uint32_t n_exempt;

@@ -109,8 +109,10 @@ WRAP(bool, ir_may_stall, const struct priorities *m, const struct ts_control *c)
 
 /* The audit cannot compile the unreduced model. */
 WRAP(struct variant *, variants_take_brief, struct variants *v, unsigned reductions,
-     uint32_t layout_size) {
-  return has_fault("unreduced") ? NULL : __real_variants_take_brief(v, reductions, layout_size);
+     uint32_t layout_size, enum loaded_observed observed) {
+  return has_fault("unreduced")
+             ? NULL
+             : __real_variants_take_brief(v, reductions, layout_size, observed);
 }
 
 /* Under fairness, any step may be in a reduced set. */

@@ -66,6 +66,9 @@ def check_examples(t):
     refused = run(t, environment, verdict, Path(t.source) / "models/peterson.dve", "store=tre", status=2).stderr
     assert "unknown value 'tre'" in refused, refused
     assert run(t, environment, verdict, Path(t.source) / "models/peterson.dve", "store=tree", "keep-going").stdout.endswith("\n20 states\n")
+    models = Path(t.source, "models").resolve()
+    shown = run(t, environment, verdict, models / "twophase.pml", f"refines={models}/commit.pml", "define=BUG", status=1).stdout
+    assert "does not allow observation 3" in shown and "\n4: participant" in shown, shown
     functions = build(t, prefix, environment, Path(t.source) / "examples/functions.c", "functions")
     shown = run(t, environment, functions).stdout
     assert "invariant 'no 4 litres' fails after 6 steps" in shown and "verified: no error in 16 states" in shown, shown

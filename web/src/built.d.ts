@@ -2,7 +2,9 @@
 
 /** The text of worker.ts, bundled. */
 declare const WORKER_TEXT: string;
-declare const EXAMPLES: { group: string; title: string; name: string; text: string; settings: object }[];
+declare const EXAMPLES: {
+  group: string; title: string; name: string; text: string; settings: object; others?: { name: string; text: string }[];
+}[];
 /** Those of the models that Cairn reads, such as ".pml". */
 declare const EXTENSIONS: string[];
 /** The addresses of the program, in gzip's format; of layout.ts, bundled; and of the guides. */

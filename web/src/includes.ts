@@ -38,11 +38,11 @@ function wordsOf(options: string): string[] {
   }
 }
 
-/** The project with only its model, the files of claims that its options name, and what these include. */
+/** The project with only its model, the claims and the specification that its options name, and what these include. */
 export function withoutUnused({ files, settings }: Project): Project {
   const words = wordsOf(settings.options), folders = valuesOf(words, /^(-I|--include(=|$))/);
   const find = (paths: string[]) => paths.flatMap(path => files.filter(file => file.name === normalised(path))).slice(0, 1);
-  const used = new Set<TextFile>([files[0], ...valuesOf(words, /^--claim(-file)?(=|$)/).flatMap(path => find([path]))]);
+  const used = new Set<TextFile>([files[0], ...valuesOf(words, /^--(claim|claim-file|refines)(=|$)/).flatMap(path => find([path]))]);
   let definitions = valuesOf(words, /^(-D|--define(=|$))/).map(macro => `#define ${macro.replace("=", " ")}\n`).join("");
   for (let before = 0; before < used.size;) {
     before = used.size;

@@ -9,8 +9,8 @@ const menu = byId("models", HTMLSelectElement);
 export function sessionOf(choice: string): Session | undefined {
   const example = EXAMPLES.find(({ title }) => title === choice);
   if (!example) return choice === LINK ? lastLink() : listDrafts().find(({ key }) => key === choice);
-  const { name, text, settings } = example;
-  return { project: { files: [{ name, text }], settings: { ...NO_SETTINGS, ...settings } }, example: choice };
+  const { name, text, settings, others = [] } = example;
+  return { project: { files: [{ name, text }, ...others.map(file => ({ ...file }))], settings: { ...NO_SETTINGS, ...settings } }, example: choice };
 }
 
 export function showMenu(session: Session): void {

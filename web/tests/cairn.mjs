@@ -13,15 +13,15 @@ export function wasm(words, files, environment, optionsOf) {
   return runProgram(module, { words, files, environment, optionsOf }, () => {});
 }
 
-/** The model and the files that it includes, by their paths from its folder. */
+/** The model and the files that it includes or refines, by their paths from its folder. */
 export function filesOf(path) {
   const folder = dirname(path), files = new Map(), present = readdirSync(folder, { recursive: true });
   for (const names = [basename(path)]; names.length > 0;) {
     const name = names.pop();
     if (files.has(name) || !present.includes(name)) continue;
     files.set(name, readFileSync(join(folder, name)));
-    for (const [, included] of String(files.get(name)).matchAll(/#\s*include\s*"(.*?)"/g))
-      names.push(join(dirname(name), included));
+    for (const [, included, specification] of String(files.get(name)).matchAll(/#\s*include\s*"(.*?)"|--refines (\S+)/g))
+      names.push(join(dirname(name), included ?? specification));
   }
   return files;
 }

@@ -18,6 +18,7 @@ test("a link holds the model and what it includes", () => {
     ["#include F", "-D 'F=\"lib/n.h\"'", ["lib/n.h"]],
     ["#define F F\n#include F\n#include \"../n.h\"", "", []],
     ["#include <c.h>\n#include \"n.h\"", "-Ilib", ["n.h", "lib/c.h"]],
+    ["", "--refines never.pml", ["lib/c.h", "never.pml"]],
     ["", "--claim-file never.pml --claim=f.hoa", ["lib/c.h", "never.pml", "f.hoa"]]]) {
     const files = Object.entries({ "m.pml": model, ...OTHERS }).map(([name, text]) => ({ name, text }));
     assert.deepEqual(withoutUnused({ files, settings: { options } }).files.map(file => file.name), ["m.pml", ...wanted], model);

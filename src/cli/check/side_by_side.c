@@ -103,7 +103,8 @@ static bool names_pipe(const struct options *o) {
   for (const char *path; (path = options_next(o, OPTION_CLAIM_FILE, &cursor)) != NULL;)
     if (!is_regular_file(path))
       return true;
-  return !is_regular_file(o->operand[0]);
+  return !is_regular_file(o->operand[0]) ||
+         (o->value[OPTION_REFINES].given && !is_regular_file(o->value[OPTION_REFINES].text));
 }
 
 /* --stats prints from the child, and --threads says how the cores are to be used. A check

@@ -137,6 +137,7 @@ static bool split(struct arena *arena, const char *text, struct words *words) {
 /* True if the value is the path of a file or directory to read. */
 static bool is_input(const struct option_given *given) {
   return given->option == OPTION_CLAIM_FILE || given->option == OPTION_INCLUDE ||
+         given->option == OPTION_REFINES ||
          (given->option == OPTION_CLAIM && language_is_automaton(given->text));
 }
 
@@ -149,7 +150,7 @@ static bool is_forbidden(enum option option) {
   for (size_t i = 0; i < COUNT_OF(others); i++)
     if (option == others[i])
       return true;
-  return option != OPTION_CLAIM_FILE &&
+  return option != OPTION_CLAIM_FILE && option != OPTION_REFINES &&
          (strstr(argument, "FILE") != NULL || strstr(argument, "FOLDER") != NULL);
 }
 

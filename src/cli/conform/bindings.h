@@ -7,7 +7,7 @@
 #ifndef CAIRN_CLI_CONFORM_BINDINGS_H
 #define CAIRN_CLI_CONFORM_BINDINGS_H
 
-#include "cli/runs/lines.h"
+#include "driver/lines/lines.h"
 
 enum { BINDING_EMPTY = 0 };
 

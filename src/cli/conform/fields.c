@@ -1,7 +1,7 @@
 /* fields.c - parses the templates, and fills them from records. See fields.h. */
 #include "cli/conform/fields.h"
 
-#include "cli/runs/patterns.h"
+#include "driver/lines/patterns.h"
 
 #include "base/diag.h"
 #include "base/exit_status.h"

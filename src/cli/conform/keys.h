@@ -3,7 +3,7 @@
 #ifndef CAIRN_CLI_CONFORM_KEYS_H
 #define CAIRN_CLI_CONFORM_KEYS_H
 
-#include "cli/runs/lines.h"
+#include "driver/lines/lines.h"
 
 struct keys {            /* all zero at first */
   struct line_set names; /* in the order of their appearance */

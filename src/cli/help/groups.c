@@ -13,7 +13,7 @@ static const struct {
     {"Common options", ""},
     {"Properties",
      " claim-file no-deadlock no-assertions unfair keep-going fail-fast expect max-errors "
-     "fail-vacuous vary-all values "},
+     "fail-vacuous vary-all values only ignore "},
     {"Output",
      " details trail all-trails junit stats profile warn diagnostics force color help "},
     {"Limits and long runs",
@@ -31,11 +31,15 @@ const char *groups_title(uint32_t group) {
   return group < GROUPS ? groups[group].title : NULL;
 }
 
+bool groups_is_borrowed(enum option option) {
+  return option == OPTION_ONLY_LINES || option == OPTION_IGNORE;
+}
+
 uint32_t groups_find(enum option option) {
   const struct option_entry *e = options_entry(option);
   uint32_t rest = 0;
   char word[64];
-  if (!(e->commands & OPTIONS_RARE))
+  if (!(e->commands & OPTIONS_RARE) && !groups_is_borrowed(option))
     return 0;
   snprintf(word, sizeof word, " %s ", e->name);
   for (uint32_t g = 0; g < GROUPS; g++)

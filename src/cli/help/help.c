@@ -105,6 +105,8 @@ static void help_option_of(enum command command, enum option option, bool all, F
 /* Whether the option is one of the command's own, as opposed to those that it shares with
  * `check` or that describe the model. */
 static bool is_own(enum command command, enum option option) {
+  if (groups_is_borrowed(option))
+    return command == COMMAND_CONFORM || command == COMMAND_COVER;
   return takes(command, option) && !takes(COMMAND_CHECK, option) &&
          !(options_entry(option)->commands & OPTIONS_MODEL);
 }
@@ -118,8 +120,9 @@ static void help_own_first(enum command command, FILE *out) {
       help_option_of(command, i, true, out);
 }
 
-static bool is_rare(enum option option) {
-  return (options_entry(option)->commands & OPTIONS_RARE) != 0;
+static bool is_rare(enum command command, enum option option) {
+  return (options_entry(option)->commands & OPTIONS_RARE) != 0 ||
+         (groups_is_borrowed(option) && !is_own(command, option));
 }
 
 static void help_check_in_groups(FILE *out) {
@@ -135,7 +138,7 @@ static void help_check_in_groups(FILE *out) {
 static void help_short(enum command command, FILE *out) {
   const bool crowded = is_crowded(command);
   for (enum option i = 0; i < OPTIONS; i++)
-    if (takes(command, i) && !(crowded && is_rare(i)))
+    if (takes(command, i) && !(crowded && is_rare(command, i)))
       help_option_of(command, i, false, out);
   if (crowded)
     help_rare(command, out);

@@ -269,6 +269,7 @@ static bool leave_out(struct campaign *c, const char *line, const char *why, boo
 }
 
 static const char partly_proved[] = "it expects a proof of only some of its properties";
+static const char refines[] = "cairn mutate does not support --refines";
 
 /* Adds the checks of the lines, or without lines that of the command, for each size. The lines
  * with which the model is rejected get a `problem`. */
@@ -290,6 +291,8 @@ static bool add_checks(struct campaign *c, const struct children *lines, const c
       const char *other = other_expectation(line->o);
       if (line->o->problem[0] != '\0') {
         problem[i] = line->o->problem;
+      } else if (line->o->value[OPTION_REFINES].given) {
+        problem[i] = other == NULL ? refines : NULL;
       } else if (other != NULL) {
         problem[i] = strchr(other, '=') == NULL ? NULL : partly_proved;
       } else {
@@ -327,7 +330,8 @@ bool suite_read(struct campaign *c) {
   else if (!add_checks(c, NULL, NULL))
     return false;
   for (uint32_t i = 0; i < lines.n; i++) {
-    const bool is_wrong = problem[i] != NULL && problem[i] != partly_proved;
+    const bool is_wrong =
+        problem[i] != NULL && problem[i] != partly_proved && problem[i] != refines;
     if (is_wrong)
       note_unusable(c, &lines.at[i]);
     if (problem[i] != NULL && !leave_out(c, lines.at[i].label, problem[i], is_wrong))

@@ -7,8 +7,8 @@
 #define CAIRN_CLI_RUNS_RUNS_H
 
 #include "cli/runs/invariants.h"
-#include "cli/runs/lines.h"
 #include "driver/exploration.h"
+#include "driver/lines/lines.h"
 #include "driver/output/rerun.h"
 
 #include "ts/list.h"

@@ -56,6 +56,12 @@ static void replay_quietly(struct steps *steps, const struct search_trail *trail
   search_walk_close(&walk);
 }
 
+/* The observations of a counterexample to refinement, or else those of the trail. */
+static struct remarks remarks_of(const struct printer *s) {
+  return s->why.observations.specification != NULL ? s->why.observations.numbered
+                                                   : s->run->remarks;
+}
+
 /* The verdict follows the table, where the failing step is. */
 static void print_table(const struct printer *s, struct steps *steps) {
   const struct search_error *error = s->run->error;
@@ -78,7 +84,7 @@ static bool print_steps(struct printer *s) {
   steps.full = s->o->value[OPTION_FULL].given;
   steps.is_unfolded = steps.full || s->o->value[OPTION_DETAILS].given;
   steps.filter = s->filter;
-  steps.remarks = s->run->remarks;
+  steps.remarks = remarks_of(s);
   steps.n_events = trail->n_events;
   steps.n_cycle = trail->n_cycle;
   steps.grows = s->run->error->kind == SEARCH_UNBOUNDED;
@@ -116,7 +122,7 @@ static void write_page(void *context, FILE *out) {
   struct printer *s = context;
   const struct page page = {
       &s->outcome,       s->run->loaded->source,        s->filter,       s->run->ending,
-      s->run->has_error, s->run->loaded->model != NULL, s->run->purpose, s->run->remarks};
+      s->run->has_error, s->run->loaded->model != NULL, s->run->purpose, remarks_of(s)};
   page_write(&page, s->run->loaded->arena, out);
 }
 
@@ -179,7 +185,7 @@ static bool read_columns(struct printer *s) {
   if (table == NULL)
     return false;
   table->filter = s->filter;
-  table->remarks = s->run->remarks;
+  table->remarks = remarks_of(s);
   table->grows = s->run->error->kind == SEARCH_UNBOUNDED;
   return true;
 }

@@ -63,6 +63,8 @@ static const char *why_impossible(const struct steps *steps, const struct follow
     return arena_printf(arena, "the same step now continues with %s%s",
                         steps_statement(shape, m), at_position(arena, m->position));
   }
+  if (r->fault < shape->n_faults && shape->fault[r->fault].is_rejection)
+    return shape->fault[r->fault].message;
   if (r->fault < shape->n_faults)
     return arena_printf(arena, "it is now a model error: %s%s", shape->fault[r->fault].message,
                         at_position(arena, shape->fault[r->fault].position));

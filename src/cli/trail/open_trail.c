@@ -20,6 +20,7 @@
 #include "driver/attempt/system.h"
 #include "driver/observe/flaws.h"
 #include "driver/output/rerun.h"
+#include "driver/refine/refinement.h"
 #include "report/trail/cause.h"
 #include "report/trail/cycle.h"
 #include "ts/memory.h"
@@ -309,6 +310,11 @@ static bool take_options(struct open_trail *s) {
     const enum option option = option_of(word);
     if (strcmp(word, RERUN_NO_OVERFLOW) == 0)
       s->merged.value[OPTION_PROPERTY].number |= OPTIONS_NO_OVERFLOW;
+    else if (option == OPTION_REFINES && o->command == COMMAND_SIM)
+      return loaded_fail(s->loaded, EXIT_INVALID,
+                         "%s is from a check with --refines, which cairn sim does not support: "
+                         "use cairn trail",
+                         s->path);
     else if (!is_model_option(option) ||
              (!is_given(o, option) &&
               !options_add(&s->merged, arena_printf(arena, "--%s", word))))
@@ -339,7 +345,8 @@ static const char *foreign_option(const struct open_trail *s) {
   const struct options *o = s->loaded->o;
   for (uint32_t i = 0; i < o->n_given && old_trail_lacks_options(&s->file) == NULL; i++)
     if (is_model_option(o->given[i].option) && o->given[i].option != OPTION_INCLUDE &&
-        o->given[i].option != OPTION_CLAIM_FILE && !is_recorded(s, &o->given[i]))
+        o->given[i].option != OPTION_CLAIM_FILE && o->given[i].option != OPTION_REFINES &&
+        !is_recorded(s, &o->given[i]))
       return options_entry(o->given[i].option)->name;
   return NULL;
 }
@@ -423,6 +430,11 @@ static bool take_exact_text(struct open_trail *s) {
   return is_same;
 }
 
+static bool is_of_refinement(const struct open_trail *s) {
+  return s->loaded->how.specification != NULL && s->file.claim != NULL &&
+         strcmp(s->file.claim, CLAIM_REFINEMENT_NAME) == 0;
+}
+
 /* Loads the model as the trail's search did. */
 static bool load_model(struct open_trail *s) {
   struct loaded *l = s->loaded;
@@ -451,6 +463,9 @@ static bool load_model(struct open_trail *s) {
    * events do not depend on this, but a report may list all events of a state. */
   l->reductions |= s->file.paths.n > 0 ? REDUCE_JOIN : 0u;
   l->merging = s->file.merging;
+  if (is_of_refinement(s) && !refinement_open(l, &s->merged, 0))
+    return false;
+  l->observed = is_of_refinement(s) ? LOADED_WHOLE : LOADED_UNOBSERVED;
   return loaded_compile(l, false);
 }
 
@@ -475,7 +490,7 @@ static bool open_product(struct open_trail *s) {
     s->ts = s->guided = paths_open(s->ts, &s->file.paths, s->loaded->budget);
   if (s->ts == NULL)
     return out_of_memory(s);
-  if (s->file.claim == NULL)
+  if (s->file.claim == NULL || is_of_refinement(s))
     return true;
   const struct claim *claim = find_claim(s, s->n_claims_tried);
   if (claim == NULL)
@@ -536,9 +551,9 @@ static bool fail_edited(struct open_trail *s, const char *why) {
     follow_print(l, &part, why);
   return loaded_fail(
       l, EXIT_INVALID,
-      "%s is not a trail of %s since the model has changed: %s; run cairn check to "
+      "%s is not a trail of %s since the model%s has changed: %s; run cairn check to "
       "look for other counterexamples",
-      s->path, l->path, why);
+      s->path, l->path, is_of_refinement(s) ? " or its specification" : "", why);
 }
 
 /* Seeks the run by its statements. An edit may let more of them be merged than the run allows,
@@ -606,8 +621,8 @@ static void print_notes(const struct open_trail *s) {
   old_trail_note(&s->loaded->how, s->path, diag);
   if (s->is_edited)
     diag_add(diag, DIAG_REMARK, (struct span){0},
-             "%s has changed since %s was written; the run %s", s->loaded->path, s->path,
-             result_text(s));
+             "%s%s has changed since %s was written; the run %s", s->loaded->path,
+             is_of_refinement(s) ? " or its specification" : "", s->path, result_text(s));
   loaded_print_diag(s->loaded, diag);
 }
 

@@ -7,6 +7,7 @@
 #include "driver/observe/queries.h"
 #include "driver/plan/external.h"
 #include "driver/plan/threads.h"
+#include "driver/refine/refinement.h"
 
 #include "base/bits.h"
 #include "base/exit_status.h"
@@ -17,6 +18,7 @@
 #include "ts/describe/profile.h"
 #include "ts/memory.h"
 #include "ts/product/invariant.h"
+#include "ts/refine/monitored.h"
 
 #include <assert.h>
 
@@ -74,7 +76,7 @@ bool attempt_open(struct attempt *a, const char **refusal) {
     return false;
   const struct config_methods *named = &a->plan->config->methods;
   a->outcome.order = named->names_order ? named->order : a->search.order.kind->name;
-  a->outcome.is_partial = !plan_covers(claim, &a->search);
+  a->outcome.is_partial = !plan_covers(a->plan, a->task, &a->search);
   set_options(a);
   a->search.hiding = a->search.keep_going ? judge_hiding_faults(l, a->outcome.shape) : NULL;
   a->numbered.plan = a->plan;
@@ -387,6 +389,40 @@ static bool unreduce(struct attempt *a) {
   return is_stopped || a->is_spurious;
 }
 
+/* Once the specification has been cut short, a rejection may only show that limit. */
+static void withdraw_cut_rejection(struct attempt *a, const struct loaded *l) {
+  struct search_result *r = &a->result;
+  if (!search_is_rejection(a->outcome.shape, &r->error) || refinement_limit(l) == NULL)
+    return;
+  a->outcome.reason = refinement_limit(l);
+  a->is_spurious = false;
+  r->error = (struct search_error){
+      .index = TS_NONE, .trail = {.initial = TS_NONE, .event = r->error.trail.event}};
+  r->stats.errors = 0;
+  r->verdict = SEARCH_INCONCLUSIVE;
+  r->guarantee = SEARCH_PARTIAL;
+  r->limit = SEARCH_STEP_LIMIT;
+  r->limit_fault = TS_NONE;
+}
+
+/* Deadlocks are left to the search for safety. An initial state whose values are rejected has
+ * no set, and so is no state of the product. */
+static void judge_refinement(struct attempt *a) {
+  const struct loaded *l = a->variant->loaded;
+  struct search_result *r = &a->result;
+  r->stats.deadlocks = 0;
+  withdraw_cut_rejection(a, l);
+  if (r->verdict == SEARCH_VERIFIED)
+    a->outcome.reason = refinement_doubt(l);
+  if (!search_is_rejection(l->ts->shape, &r->error) || r->error.in_last_event ||
+      a->is_unreduced)
+    return;
+  const uint64_t n =
+      monitored_rejected_starts(l->ts, arena_alloc(l->arena, ts_stride(l->ts->shape)));
+  r->stats.stored -= MIN_OF(n, r->stats.stored);
+  r->stats.visited -= MIN_OF(n, r->stats.visited);
+}
+
 /* outcome->reason says why the result does not prove what it seems to, and is NULL if it does.
  */
 bool attempt_judge(struct attempt *a) {
@@ -407,6 +443,8 @@ bool attempt_judge(struct attempt *a) {
     outcome->cleared = l->reductions & REDUCE_DEAD ? &a->n_cleared : NULL;
   }
   outcome->reason = external_doubt(l, &a->result);
+  if (l->observed)
+    judge_refinement(a);
   if (outcome->reason == NULL)
     outcome->reason = judge_limit(l, outcome);
   if (outcome->reason == NULL)
@@ -425,6 +463,8 @@ bool attempt_judge(struct attempt *a) {
     outcome->reason = flaws_replay(l, &a->result);
   const bool has_error = a->result.verdict == SEARCH_VIOLATED && outcome->reason == NULL;
   const bool has_memory = !has_error || unreduce(a);
+  if (l->observed && has_error && a->replay.variant != NULL)
+    withdraw_cut_rejection(a, a->replay.variant->loaded);
   if (has_error && (a->result.is_replayed || a->result.error.trail.initial == TS_NONE))
     outcome->evidence |= GATE_REPLAYED;
   if (!plan_answers_queries(plan, a->task)) {

@@ -160,6 +160,8 @@ const char *judge_fairness(const struct loaded *l, const struct ts *ts,
 
 /* A product numbers the claim's faults and property after those of the system. */
 bool judge_is_of_system(const struct ts_shape *system, const struct search_error *error) {
+  if (search_is_rejection(system, error))
+    return false;
   switch (error->kind) {
   case SEARCH_NO_ERROR:
   case SEARCH_ACCEPTANCE:

@@ -374,6 +374,7 @@ static struct variant *take_full(struct replay *r, bool keeps_paths) {
   key.reductions = (key.reductions & ~(uint32_t)UNDONE) | (keeps_paths ? REDUCE_JOIN : 0u);
   key.reductions &= r->unmerges ? ~(uint32_t)REDUCE_MERGE : UINT32_MAX;
   key.control = 0;
+  key.observed = key.observed ? LOADED_WHOLE : LOADED_UNOBSERVED;
   const bool ignored = r->variants->ignores_deadline;
   r->variants->ignores_deadline = true;
   *full = variants_take(r->variants, key, NULL);

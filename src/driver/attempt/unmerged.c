@@ -158,7 +158,9 @@ enum replay_status unmerged_replay(const struct replay *r, const struct ts *ts,
     return REPLAY_FINE;
   const bool ignored = r->variants->ignores_deadline;
   r->variants->ignores_deadline = true;
-  struct variant *full = variants_take_brief(r->variants, 0, r->searched->key.layout_size);
+  struct variant *full =
+      variants_take_brief(r->variants, 0, r->searched->key.layout_size,
+                          r->searched->key.observed ? LOADED_WHOLE : LOADED_UNOBSERVED);
   r->variants->ignores_deadline = ignored;
   if (full == NULL)
     return REPLAY_NO_MEMORY;

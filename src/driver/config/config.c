@@ -76,6 +76,7 @@ static struct config_properties properties_of(const struct options *o) {
       .needs_components =
           (named & OPTIONS_TERMINAL) != 0 || options_has_value(o, OPTION_QUERIES, "Liveness"),
       .no_deadlock = v[OPTION_NO_DEADLOCK].given,
+      .selects_lines = ANY_GIVEN(o, OPTION_ONLY_LINES, OPTION_IGNORE),
       .fairness = (enum search_fairness)v[OPTION_FAIRNESS].number,
       .names_fairness = v[OPTION_FAIRNESS].given,
       .exempt = list_of(o, OPTION_UNFAIR),
@@ -192,14 +193,14 @@ static struct config_plan plan_of(const struct options *o, const struct config *
       .is_manual = names_method || c->limits.keeps_going,
       .names_property =
           ANY_GIVEN(o, OPTION_PROPERTY, OPTION_INVARIANT, OPTION_LTL, OPTION_CLAIM,
-                    OPTION_REACHABLE, OPTION_VALUES, OPTION_QUERIES),
+                    OPTION_REACHABLE, OPTION_VALUES, OPTION_QUERIES, OPTION_REFINES),
       .chooses_methods = !names_search && !c->limits.keeps_going,
       .may_use_sets = v[OPTION_ENGINE].number == OPTIONS_ENGINE_AUTO && !names_storage &&
                       !names_bound && !c->model.warns_of_truncation,
       .may_abstract = !ANY_GIVEN(o, OPTION_REDUCE, OPTION_NO_ABSTRACTION),
       .may_reduce_net = !names_storage && !repeats_or_tests && !config_has_checkpoint(c),
       .may_drop_claims = !ANY_GIVEN(o, OPTION_PROPERTY, OPTION_LTL, OPTION_CYCLES,
-                                    OPTION_FAIRNESS, OPTION_QUERIES) &&
+                                    OPTION_FAIRNESS, OPTION_QUERIES, OPTION_REFINES) &&
                          !config_has_checkpoint(c),
       .is_symbolic = v[OPTION_ENGINE].number == OPTIONS_SYMBOLIC,
       .first_states = after->given ? after->number : scale_threshold(after->number)};

@@ -40,6 +40,7 @@ struct config_properties {
   bool omits_acceptance; /* --property is given, and leaves out claims and accept labels */
   bool needs_components; /* the safety search judges the terminal components of a net */
   bool no_deadlock;
+  bool selects_lines; /* --only or --ignore is given */
   enum search_fairness fairness;
   bool names_fairness;
   struct config_list exempt; /* the processes of --unfair */

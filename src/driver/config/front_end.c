@@ -40,6 +40,7 @@ struct weak_options front_end_weak(const struct options *o, struct arena *arena)
       .bound = v[OPTION_BUFFER].given ? (uint32_t)v[OPTION_BUFFER].number : DEFAULT_BUFFER,
       .when_full = (enum ts_full_buffer)v[OPTION_FULL_BUFFER].number,
       .reading = (enum ts_reading)v[OPTION_READING].number,
+      .observes_prints = v[OPTION_REFINES].given,
       .locked = words_of(arena, o, OPTION_LOCKED),
       .barrier = words_of(arena, o, OPTION_BARRIER),
       .role = {[TS_DELAYED] = words_of(arena, o, OPTION_DELAYED),
@@ -91,6 +92,7 @@ void front_end_language(const struct options *o, const struct config *c, struct 
   how->value = texts(arena, o, OPTION_VALUES, &how->n_values);
   how->include = texts(arena, o, OPTION_INCLUDE, &how->n_includes);
   how->claim_file = texts(arena, o, OPTION_CLAIM_FILE, &how->n_claim_files);
+  how->specification = v[OPTION_REFINES].given ? v[OPTION_REFINES].text : NULL;
   how->link = texts(arena, o, OPTION_LINK, &how->n_links);
   how->ignores_assertions = v[OPTION_NO_ASSERTIONS].given;
   how->ignores_xr_xs = v[OPTION_NO_XR_XS].given;

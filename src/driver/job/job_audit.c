@@ -10,6 +10,8 @@
  */
 #include "driver/job/state.h"
 
+#include "driver/refine/refinement.h"
+
 #include "base/bits.h"
 #include "search/reduce/reduce.h"
 #include "ts/check/audit.h"
@@ -217,10 +219,10 @@ static void run_audit(struct job *job, struct attempt *a, struct audit_result *r
   const struct variant_key key = {.layout_size = a->variant->key.layout_size,
                                   .is_brief = 1,
                                   .conditions = a->variant->key.conditions};
-  struct variant *full = !changes_model(l) ? NULL
-                         : key.conditions
-                             ? variants_take(&job->variants, key, NULL)
-                             : variants_take_brief(&job->variants, 0, key.layout_size);
+  struct variant *full =
+      !changes_model(l) ? NULL
+      : key.conditions  ? variants_take(&job->variants, key, NULL)
+                        : variants_take_brief(&job->variants, 0, key.layout_size, l->observed);
   task.unreduced = full != NULL ? full->loaded->ts : changes_model(l) ? NULL : l->ts;
   audit_run(&task, l->budget, result);
   if (task.unreduced == NULL)
@@ -234,9 +236,10 @@ static void run_audit(struct job *job, struct attempt *a, struct audit_result *r
  * remains is to compare the model to which it is applied. */
 static void audit_checked(struct job *job, struct attempt *a) {
   const struct loaded *l = a->variant->loaded;
-  struct variant *full = variants_take_brief(&job->variants, 0, a->variant->key.layout_size);
+  struct variant *full =
+      variants_take_brief(&job->variants, 0, a->variant->key.layout_size, l->observed);
   struct variant *reduced = variants_take_brief(&job->variants, l->reductions | l->checked,
-                                                a->variant->key.layout_size);
+                                                a->variant->key.layout_size, l->observed);
   struct audit_result result = {0};
   if (full != NULL && reduced != NULL)
     audit_run(&(struct audit_task){.subject.system = reduced->loaded->ts,
@@ -308,11 +311,15 @@ static bool job_audit(struct job *job, struct attempt *a) {
   else if (needs_audit(a) && !settings_distrust(&job->settings, a) &&
            !job->audit.has_disagreement)
     audit_search(job, a);
+  if (a->variant->key.observed && a->result.verdict == SEARCH_VERIFIED &&
+      job->plan->config->checks.audits && !refinement_audit(a->variant->loaded))
+    job_distrust(job, a, CHECK_DATA,
+                 "the reduced specification allows an observation that the whole one does not");
   if (job->audit.has_disagreement && a->result.verdict == SEARCH_VERIFIED)
     a->result.internal_error = "the interpreter and the compiled model disagree";
   samples_close(a->result.samples, a->result.budget);
   a->result.samples = NULL;
-  if (job->plan->loaded->checked == 0 && a->role != ATTEMPT_ASIDE)
+  if (job->plan->loaded->checked == 0 && a->role != ATTEMPT_ASIDE && !a->variant->key.observed)
     compare_executed(job, a);
   return !settings_distrust(&job->settings, a) ||
          (!needs_audit(a) &&

@@ -12,6 +12,8 @@
 #include "ts/memory.h"
 #include "ts/product/product.h"
 
+#include "driver/refine/refinement.h"
+
 #include <assert.h>
 
 /* True if the search must check exactly the task's claim and fairness, and not admit more runs
@@ -48,6 +50,11 @@ struct variant_key job_variant_key(const struct job *job, uint32_t task,
   if (job->settings.is_unmerged)
     key.reductions &= ~(uint32_t)REDUCE_MERGE;
   key.reductions &= ~job->settings.distrusted;
+  if (plan_is_refinement(job->plan, &job->plan->task[task])) {
+    key.reductions &= ~stages_unfit_for_refinement(job->plan);
+    key.control &= !(stages_unfit_for_refinement(job->plan) & REDUCE_POR);
+    key.observed = variants_observed_with(key.reductions);
+  }
   return key;
 }
 
@@ -257,8 +264,11 @@ static void choose_methods(struct job *job, const struct job_request *request,
     a->uses_closure =
         !is_exact(task, a->stage) &&
         (search->reduce.automatic || claim_counts_only_errors(plan_claim(plan, a->task)));
-  if ((job->settings.distrusted & REDUCE_POR) || request->is_symbolic)
+  if ((job->settings.distrusted & REDUCE_POR) || request->is_symbolic ||
+      (a->variant->key.observed && (stages_unfit_for_refinement(plan) & REDUCE_POR)))
     search->reduce.kind = search->reduce.secondary = NULL;
+  if (a->variant->key.observed == LOADED_REDUCED && !job->settings.covers_none)
+    search->reduce.covering = refinement_covering(a->variant->loaded);
   if (request->is_symbolic) {
     a->uses_closure = a->drops_fairness = false;
     search->fairness = methods.fairness;

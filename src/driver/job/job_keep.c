@@ -22,6 +22,7 @@ static const struct attempt *same_violation(const struct job_tasks *tasks,
        i++) {
     const struct attempt *b = tasks->at[i].is_done ? tasks->at[i].attempt : NULL;
     if (b != NULL && attempt_has_trail(b) && b->result.error.kind == error->kind &&
+        b->variant->loaded->observed == a->variant->loaded->observed &&
         b->result.error.index == error->index &&
         b->result.error.in_last_event == error->in_last_event)
       return b;
@@ -37,7 +38,7 @@ static void publish(struct job *job, struct attempt *a) {
   const bool writes = suffix != NULL ? !expect_violation(plan, a->task)
                                      : job->writes_trail || plan->config->output.trail != NULL;
   const uint32_t number = attempt_task(a) + 1;
-  const struct claim *claim = a->outcome.shape->product_of;
+  const struct claim *claim = plan_claim(plan, a->task);
   if (!plan->o->is_for_spin && (claim == NULL || claim->question == NULL) &&
       judge_is_of_system(a->outcome.system, &a->result.error))
     claim_end_blame(a->system.base, &a->result.error, a->n_merged > 0, plan->loaded->budget);

@@ -198,7 +198,7 @@ static void try_each(struct job *job, struct attempt *a) {
       !suits_sets(job->plan, a) || !has_time(&job->stop, a)
           ? NULL
           : variants_take_brief(&job->variants, a->variant->key.reductions & SETS_REDUCTIONS,
-                                a->variant->key.layout_size);
+                                a->variant->key.layout_size, LOADED_UNOBSERVED);
   if (v != NULL && v->loaded->ts->stepper->obstacle == NULL)
     search_sets(job, a, v);
   variants_release(&job->variants, v);

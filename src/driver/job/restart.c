@@ -4,6 +4,7 @@
 #include "driver/attempt/judge.h"
 #include "driver/attempt/widen.h"
 #include "driver/job/state.h"
+#include "driver/refine/refinement.h"
 
 #include "search/parallel/pace.h"
 #include "search/rules_traits.h"
@@ -214,6 +215,9 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
     return a->result.limit == SEARCH_PROCESS_SLOTS ? RESTART_PROCESS_SLOTS : RESTART_PILOT;
   if (why_unmerged(a) != NULL)
     return RESTART_UNMERGED;
+  if (a->result.covered > 0 && a->result.verdict == SEARCH_VERIFIED &&
+      refinement_has_unmatched(a->variant->loaded))
+    return RESTART_UNCOVERED;
   if (widen_is_needed(a, job->stop.deadline))
     return RESTART_WIDER_COUNTERS;
   return leader_reason(job, request, a);
@@ -262,6 +266,11 @@ static void stop_merging(struct job *job, const struct attempt *a) {
   if (!job->plan->config->output.is_quiet)
     fprintf(o->messages, "note: searching again without statement merging: %s\n",
             why_unmerged(a));
+}
+
+static void use_one_rank(struct job *job) {
+  job->settings.is_tied = true;
+  note_restart(job, "on one rank: embedded C keeps pointers in the state, or data outside it");
 }
 
 static void use_all_ranks(struct job *job, const struct attempt *a) {
@@ -384,12 +393,9 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     use_all_ranks(job, a);
     break;
   case RESTART_ONE_RANK:
-    job->settings.is_tied = true;
-    note_restart(job,
-                 "on one rank: embedded C keeps pointers in the state, or data outside it");
+    use_one_rank(job);
     break;
-  case RESTART_EXACT:
-    /* The task's later searches respect fairness and run the claim itself. */
+  case RESTART_EXACT: /* the task's later searches respect fairness and run the claim itself */
     TASKS_SET(&job->tasks, attempt_task(a), has_cycle, true);
     break;
   case RESTART_PROCESS_SLOTS:
@@ -397,6 +403,9 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     break;
   case RESTART_UNMERGED:
     stop_merging(job, a);
+    break;
+  case RESTART_UNCOVERED:
+    job->settings.covers_none = true;
     break;
   case RESTART_WIDER_COUNTERS:
     raise_layout_size(&job->settings, widen_next_bits(a));

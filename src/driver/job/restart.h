@@ -16,6 +16,7 @@ enum restart {
   RESTART_PROCESS_SLOTS,  /* more processes are alive than the state has slots for */
   RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */
   RESTART_UNMERGED,       /* statement merging may have hidden a state or a cycle */
+  RESTART_UNCOVERED,      /* skipped states may have matched more of a specification */
   RESTART_WIDER_COUNTERS, /* a place of a net overflowed its counter (widen.h) */
   RESTART_ON_DISK, /* a search for cycles ran out of memory, and another can use the disk */
   RESTART_BOUNDED, /* a variable has kept the states off the disk, and then stopped growing */

@@ -14,6 +14,7 @@ struct job_settings {
   bool ignores_growth;   /* likewise */
   bool suspends_none;    /* no search is suspended, since one has run out of memory */
   bool leads_alone;      /* until the leader's task ends, nothing else may hold memory */
+  bool covers_none;      /* no search for refinement skips a state for one with a subset */
   uint32_t distrusted;   /* enum ts_reduction: the reductions that have failed an audit */
   bool distrusts_abstraction; /* an abstraction has failed an audit */
 };

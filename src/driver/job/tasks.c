@@ -26,8 +26,7 @@ void tasks_init(struct job_tasks *tasks) {
     task->reductions = stages_reductions(plan, &plan->task[i]);
     const struct search_options search = plan_methods(plan, &plan->task[i], 0);
     task->will_cover =
-        task->reductions.kind == NULL &&
-        plan_covers(plan_claim_for(plan, &plan->task[i], l, search.engine), &search);
+        task->reductions.kind == NULL && plan_covers(plan, &plan->task[i], &search);
   }
 }
 

@@ -69,6 +69,7 @@ struct job_tasks {
   const struct job_settings *settings;
   struct variants *variants;
   const struct budget *sets_budget; /* the symbolic engine's share, while it has a session */
+  bool sets_refine; /* the symbolic engine has turned from the other tasks to refinement */
   /* Set by tasks_init() and later calls. */
   const struct job_task *at; /* one for each task of the plan */
   uint32_t n_done, n_witnesses;

@@ -11,6 +11,18 @@
 #include "native/native.h"
 #include "net/model.h"
 
+struct loaded;
+struct refinement;
+
+/* Against which form of its specification a model is compiled. */
+enum loaded_observed { LOADED_UNOBSERVED, LOADED_WHOLE, LOADED_REDUCED };
+
+/* The steps that loaded_compile() adds for an observed model. Both may jump to its guard. */
+struct loaded_observer {
+  void (*attach)(struct loaded_observer *, struct loaded *); /* changes the IR */
+  bool (*wrap)(struct loaded_observer *, struct loaded *);   /* replaces `ts`, or fails */
+};
+
 struct loaded {
   const char *path;
   const struct options *o; /* the command as words, and the stream for messages */
@@ -32,7 +44,10 @@ struct loaded {
   bool is_parsed;      /* the text has no errors, so all included files are known */
   bool wants_control;  /* facts for partial order reduction, set before loaded_compile() */
   unsigned reductions; /* enum ts_reduction; set before loaded_compile() */
-  const struct ts_monitor *monitor; /* set before loaded_compile(); or NULL */
+  const struct ts_monitor *monitor;    /* set before loaded_compile(); or NULL */
+  struct refinement *refinement;       /* NULL without --refines; see refine/refinement.h */
+  struct loaded_observer *observer[2]; /* for LOADED_WHOLE and LOADED_REDUCED */
+  enum loaded_observed observed;       /* set before loaded_compile() */
   enum ts_merging merging;
   unsigned named; /* enum ts_reduction: those that --reduce names, and `auto` does not choose */
   bool names_symmetry; /* --reduce or --check names it, so it is used even if it does not pay */

@@ -116,6 +116,32 @@ static bool forbid_overflow(struct loaded *l, const struct ir_model *model) {
   return model->misfit.source == NULL || is_stored;
 }
 
+/* The text is read with the model, whose hash then covers it. */
+static bool read_specification(struct loaded *l, const char **unreadable) {
+  const char *path = l->how.specification, *why = NULL;
+  if (path == NULL)
+    return true;
+  const struct language *language = language_of_file(path);
+  l->how.companion = source_read(l->arena, path, &why);
+  if (language != NULL && language != l->language)
+    why = "a specification must be written in Promela";
+  if (why != NULL)
+    *unreadable = arena_printf(l->arena, "--refines %s: %s", path, why);
+  return why == NULL;
+}
+
+static bool add_refinement(struct loaded *l, const char **unreadable) {
+  if (l->how.specification == NULL || l->how.listing != LANGUAGE_CLAIMS)
+    return true;
+  if (claim_names_has(l->model, CLAIM_REFINEMENT_NAME)) {
+    *unreadable = "--refines adds the property '" CLAIM_REFINEMENT_NAME
+                  "', but the model has a claim of that name: rename it";
+    return false;
+  }
+  ir_add_refinement(l->model);
+  return true;
+}
+
 /* Sets l->model, or l->ts if the language builds that itself. False after errors, which are in
  * l->diag, or in *unreadable if they concern a file as a whole. The arena must be guarded. */
 static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t n,
@@ -126,6 +152,8 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
     l->how.condition = invariant;
     l->how.n_conditions = n;
   }
+  if (!read_specification(l, unreadable))
+    return false;
   l->model = l->language->parse(l->arena, l->diag, l->source, &l->how);
   bool fine = l->model != NULL;
   if (fine) {
@@ -155,7 +183,7 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
   /* Mutations are judged by the statements as they are written. */
   return (l->weak.model == TS_SC || l->how.mutations != NULL ||
           ir_add_weak_memory(l->model, &l->weak, l->diag)) &&
-         forbid_overflow(l, l->model);
+         forbid_overflow(l, l->model) && add_refinement(l, unreadable);
 }
 
 /* ---- loading ---- */
@@ -456,7 +484,27 @@ static double cc_delay_of(const struct loaded *l) {
   const bool is_first = l->model->has_instances && !l->wants_control &&
                         !(l->reductions & REDUCE_DEAD) && !l->config.plan.is_manual &&
                         !ir_excludes(l->model, REDUCE_DEAD);
-  return is_first ? 3 : 0.2;
+  const bool is_specification = l->observed && l->refinement == NULL; /* it seldom runs */
+  return is_first || is_specification ? 3 : 0.2;
+}
+
+/* Tells the passes over the IR what to do. */
+static void configure_model(struct loaded *l) {
+  for (uint32_t i = 0; i < l->model->claims.n; i++)
+    if (l->merges_unless_counted ? !l->model->claims.at[i].stutter_invariant
+                                 : (l->named & ~(unsigned)REDUCE_POR) &&
+                                       claim_counts_only_errors(&l->model->claims.at[i]))
+      l->reductions &= ~(unsigned)REDUCE_MERGE;
+  l->model->legacy = l->how.legacy;
+  l->model->wants_control = l->wants_control;
+  l->model->wants_backward = l->how.backward;
+  l->model->wants_lists = l->how.lists_predecessors;
+  l->model->reductions =
+      l->reductions & ~(l->how.legacy.lacks_symmetry ? (unsigned)REDUCE_SYMMETRY : 0u);
+  l->model->shares_searches = l->shares_searches;
+  l->model->is_distributed = l->config.cores.uses_ranks;
+  l->model->merging = l->model->assumes_fairness ? TS_MERGE_FAIR : l->merging;
+  l->model->checked = l->checked;
 }
 
 /* Under --compiler auto, the system's compiler starts after cc_delay seconds. */
@@ -482,25 +530,14 @@ bool loaded_compile(struct loaded *l, bool report_truncation) {
   arena_guard(l->arena, &at);
   if (!l->ignores_deadline)
     phase_begin(LOADED_GRACE);
+  struct loaded_observer *observer = l->observed ? l->observer[l->observed - 1] : NULL;
+  if (observer != NULL)
+    observer->attach(observer, l);
   if (l->language->finish != NULL && !l->reads_later)
     l->language->finish(l->model);
   if (l->monitor != NULL)
-    ir_add_monitor(l->model, l->monitor);
-  for (uint32_t i = 0; i < l->model->claims.n; i++)
-    if (l->merges_unless_counted ? !l->model->claims.at[i].stutter_invariant
-                                 : (l->named & ~(unsigned)REDUCE_POR) &&
-                                       claim_counts_only_errors(&l->model->claims.at[i]))
-      l->reductions &= ~(unsigned)REDUCE_MERGE;
-  l->model->legacy = l->how.legacy;
-  l->model->wants_control = l->wants_control;
-  l->model->wants_backward = l->how.backward;
-  l->model->wants_lists = l->how.lists_predecessors;
-  l->model->reductions =
-      l->reductions & ~(l->how.legacy.lacks_symmetry ? (unsigned)REDUCE_SYMMETRY : 0u);
-  l->model->shares_searches = l->shares_searches;
-  l->model->is_distributed = l->config.cores.uses_ranks;
-  l->model->merging = l->model->assumes_fairness ? TS_MERGE_FAIR : l->merging;
-  l->model->checked = l->checked;
+    ir_add_monitor(l->model, l->monitor, true);
+  configure_model(l);
   l->native = native_open(l->model, &options, l->budget, &failure);
   const bool was_cut = phase_end();
   if (l->native == NULL && was_cut)
@@ -508,11 +545,13 @@ bool loaded_compile(struct loaded *l, bool report_truncation) {
   else if (l->native == NULL)
     loaded_fail(l, failure.is_limit ? EXIT_INCONCLUSIVE : EXIT_INVALID, "%s: %s", l->path,
                 failure.why);
+  else
+    l->ts = native_ts(l->native);
+  const bool fine = l->native != NULL && (observer == NULL || observer->wrap(observer, l));
   arena_guard(l->arena, NULL);
   l->compile_seconds += clock_now() - begin;
-  if (l->native == NULL)
+  if (!fine)
     return false;
-  l->ts = native_ts(l->native);
   applicable_to_code(l, l->reductions != wanted);
   return true;
 }

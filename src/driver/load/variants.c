@@ -9,11 +9,12 @@
 #include <string.h>
 
 void variants_open(struct variants *v, struct loaded *l) {
-  *v = (struct variants){
-      .first = {.key = {l->reductions, l->wants_control, l->ts->shape->process_slots, 0, 0, 0},
-                .loaded = l},
-      .parse_seconds = l->parse_seconds,
-      .compile_seconds = l->compile_seconds};
+  *v = (struct variants){.first = {.key = {.reductions = l->reductions,
+                                           .control = l->wants_control,
+                                           .layout_size = l->ts->shape->process_slots},
+                                   .loaded = l},
+                         .parse_seconds = l->parse_seconds,
+                         .compile_seconds = l->compile_seconds};
 }
 
 /* Builds the variant from a fresh parse of the model or, for a net with its own claims, by
@@ -27,6 +28,7 @@ static bool compile(struct variants *v, struct variant *variant) {
   original.reductions = key->reductions;
   original.merges_unless_counted = false;
   original.wants_control = key->control != 0;
+  original.observed = (enum loaded_observed)key->observed;
   original.is_brief = key->is_brief != 0;
   if (key->layout_size != v->first.key.layout_size)
     original.process_slots = key->layout_size;
@@ -151,10 +153,13 @@ void variants_close(struct variants *v) {
 }
 
 struct variant *variants_take_brief(struct variants *v, unsigned reductions,
-                                    uint32_t layout_size) {
+                                    uint32_t layout_size, enum loaded_observed observed) {
   struct variant_key key = v->first.key;
-  if (key.reductions != reductions || key.layout_size != layout_size)
-    key = (struct variant_key){
-        .reductions = reductions, .layout_size = layout_size, .is_brief = 1};
+  if (key.reductions != reductions || key.layout_size != layout_size ||
+      key.observed != observed)
+    key = (struct variant_key){.reductions = reductions,
+                               .layout_size = layout_size,
+                               .is_brief = 1,
+                               .observed = observed};
   return variants_take(v, key, NULL);
 }

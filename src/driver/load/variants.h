@@ -16,6 +16,7 @@ struct variant_key {
   uint32_t slice;       /* 1 + the query whose slice of a net it is; 0: the whole model */
   uint32_t is_brief;    /* 1: as in struct loaded */
   uint32_t conditions;  /* enum language_listing: what replaces its claims */
+  uint32_t observed;    /* enum loaded_observed */
 };
 
 struct variant {
@@ -41,6 +42,12 @@ struct variants {
   char why[600];
 };
 
+/* A model is compared with the reduced specification if its own data are reduced, since only
+ * then is a counterexample replayed in another variant. */
+static inline enum loaded_observed variants_observed_with(unsigned reductions) {
+  return reductions & (REDUCE_DEAD | REDUCE_SLICE) ? LOADED_REDUCED : LOADED_WHOLE;
+}
+
 /* The model must be compiled. */
 void variants_open(struct variants *, struct loaded *);
 /* Returns the variant with this key, compiling it if necessary, and adds a user to it. NULL
@@ -58,6 +65,6 @@ uint64_t variants_bytes(const struct variants *);
 void variants_close(struct variants *);
 /* Like variants_take(), for a variant that fires few events. */
 struct variant *variants_take_brief(struct variants *, unsigned reductions,
-                                    uint32_t layout_size);
+                                    uint32_t layout_size, enum loaded_observed);
 
 #endif

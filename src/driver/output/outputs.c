@@ -122,6 +122,8 @@ struct trailfile outputs_trail(const struct plan *plan, const struct loaded *l,
       .merging = l->merging,
       .merges_selects = l->model != NULL && l->model->merges_selects,
       .paths = outcome->paths};
+  if (l->observed)
+    trail.claim = CLAIM_REFINEMENT_NAME;
   trail.has_pairs =
       outcome->shape->product_of != NULL && outcome->shape->product_of->n_pairs > 0;
   record_labels(l, &trail);

@@ -2,6 +2,7 @@
 #include "driver/output/print.h"
 
 #include "driver/output/screen.h"
+#include "driver/refine/refinement.h"
 
 #include "base/source.h"
 #include "base/terminal.h"
@@ -9,6 +10,7 @@
 #include "report/result/cuts.h"
 #include "report/result/expected.h"
 #include "report/result/profile.h"
+#include "report/result/refined.h"
 #include "report/result/vacuous.h"
 #include "report/result/weak_memory.h"
 #include "report/trail/steps.h"
@@ -56,6 +58,8 @@ static bool open_steps(const struct loaded *l, const struct outcome *outcome,
     steps->skip_from = CHECK_STEPS_HEAD + 1;
     steps->skip_to = trail->n_events - CHECK_STEPS_TAIL + 1;
   }
+  if (outcome->why != NULL)
+    steps->remarks = outcome->why->observations.numbered;
   steps->n_events = trail->n_events;
   steps->n_cycle = trail->n_cycle;
   steps->grows = outcome->result->error.kind == SEARCH_UNBOUNDED;
@@ -96,6 +100,18 @@ static void add_warning(const struct loaded *l, struct diag *diag, struct ts_pos
   }
   uint32_t at = source->line[position.line - 1] + position.column - 1;
   diag_warning(diag, (struct span){source, at, at + 1}, "%s", text);
+}
+
+static void add_omissions(const struct loaded *l, struct diag *diag) {
+  const struct refinement_omissions list = refinement_omissions(l->refinement);
+  for (uint32_t i = 0; i < list.n; i++) {
+    const char *text = arena_printf(
+        l->arena, "a step of the specification is left out, since %s", list.at[i].why);
+    if (list.at[i].position.file != NULL)
+      add_warning(l, diag, list.at[i].position, text);
+    else
+      diag_warning(diag, (struct span){0}, "%s", text);
+  }
 }
 
 /* Warns once per assignment that truncated a value, showing the first such value, which is in
@@ -195,6 +211,8 @@ void print_warnings(const struct variants *variants, const struct loaded *search
     add_truncations(l, searched->ts, outcome, diag);
     add_endless(l, outcome, diag);
     add_idle_marks(l, safety, diag);
+    if (l->refinement != NULL)
+      add_omissions(l, diag);
     old_checkpoint_warn(l->model, diag);
     loaded_print_diag(l, diag);
   } else {
@@ -248,6 +266,7 @@ static void print_in_full(const struct loaded *l, const struct outcome *outcome,
   fputc('\n', out);
   print_stats(outcome, all, out);
   outcome_print_checked(outcome, out);
+  refined_print(outcome, out);
   weak_memory_print(outcome_weak_memory(outcome), out);
   weak_memory_print_plain(outcome, out);
   outcome_print_answer_notes(outcome, out);

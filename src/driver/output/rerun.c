@@ -196,7 +196,9 @@ void rerun_prepare(struct rerun *r, const struct loaded *l, const struct checkpo
   for (uint32_t i = 0; i < o->n_given; i++) {
     const struct option_entry *e = options_entry(o->given[i].option);
     const char *text = o->given[i].text;
-    if (e->commands & OPTIONS_MODEL)
+    const bool selects_lines =
+        o->given[i].option == OPTION_ONLY_LINES || o->given[i].option == OPTION_IGNORE;
+    if ((e->commands & OPTIONS_MODEL) && (!selects_lines || l->how.specification != NULL))
       option[r->n_trail_options++] =
           text == NULL ? e->name : arena_printf(r->loaded->arena, "%s=%s", e->name, text);
   }

@@ -11,6 +11,7 @@
 #include "report/result/asked.h"
 #include "report/result/cuts.h"
 #include "report/result/expected.h"
+#include "report/result/refined.h"
 #include "report/result/vacuous.h"
 #include "report/result/weak_memory.h"
 #include "report/trail/why.h"
@@ -48,6 +49,7 @@ static void print_body(const struct screen *s, FILE *out) {
   weak_memory_print_plain(s->run, out);
   vacuous_print(s->run, "", s->color, out);
   cuts_print(s->run, "", out);
+  refined_print(s->run, out);
   if (s->run->audit.failure != NULL)
     audit_summary_print(&s->run->audit, out);
   const struct outcome searched = outcome_for_stats(s->run);

@@ -10,6 +10,7 @@
 #include "driver/load/claim_names.h"
 #include "driver/load/loader.h"
 #include "driver/methods/reductions.h"
+#include "driver/refine/refinement.h"
 
 #include "base/bits.h"
 #include "net/decide/samples.h"
@@ -95,7 +96,7 @@ static const struct engine *engine_of(const struct plan *p, const struct claim *
  * goals for them beside those of fairness. */
 const struct claim *plan_claim_for(const struct plan *p, const struct plan_task *task,
                                    const struct loaded *l, const struct engine *engine) {
-  if (task->claim == TS_NONE)
+  if (task->claim == TS_NONE || plan_is_refinement(p, task))
     return NULL;
   const struct claim *claim = &l->ts->shape->claim[task->claim];
   const bool fair = p->search.fairness != SEARCH_UNFAIR;
@@ -147,6 +148,10 @@ const struct claim *plan_claim(const struct plan *p, const struct plan_task *tas
   return task->claim == TS_NONE ? NULL : &p->loaded->ts->shape->claim[task->claim];
 }
 
+bool plan_is_refinement(const struct plan *p, const struct plan_task *task) {
+  return task->claim != TS_NONE && plan_claim(p, task)->kind == CLAIM_REFINEMENT;
+}
+
 bool plan_needs_fairness(const struct plan *p, const struct plan_task *task) {
   const struct claim *claim = plan_claim(p, task);
   return claim != NULL && claim->has_cycles && p->search.fairness != SEARCH_UNFAIR;
@@ -161,6 +166,8 @@ bool plan_has_pairs(const struct plan *p, const struct plan_task *task) {
 bool plan_counts_deadlocks(const struct plan *p, const struct plan_task *task,
                            const struct ts_shape *shape) {
   const struct config *config = p->config;
+  if (plan_is_refinement(p, task))
+    return false;
   return (config->properties.named & OPTIONS_DEADLOCK) != 0 ||
          (shape->deadlock_is_error && !config->properties.no_deadlock && !task->is_implied);
 }
@@ -200,6 +207,8 @@ struct rules_case plan_case(const struct plan *p, const struct plan_task *task,
   c.asked |= backward ? 0u : RULES_NO_PREDECESSORS;
   c.why_no_predecessors =
       backward || !follows_system ? NULL : loaded_why_no_predecessors(p->loaded);
+  if (plan_is_refinement(p, task))
+    c.why_no_predecessors = "they are not available with --refines";
   if (p->config->plan.is_symbolic)
     c.why_not_symbolic =
         p->loaded->ts->stepper != NULL ? p->loaded->ts->stepper->obstacle : "it has C code";
@@ -282,7 +291,10 @@ static void warn_no_por(const struct plan *p) {
       continue;
     const bool counts = !claim->stutter_invariant &&
                         (!claim_counts_only_errors(claim) || p->config->limits.keeps_going);
-    if (counts || claim->assumes_fairness)
+    if (plan_is_refinement(p, &p->task[i]) && refinement_shows_values(p->loaded->refinement))
+      fputs("warning: --reduce por leaves nothing out for refinement: it observes values\n",
+            p->o->messages);
+    else if (counts || claim->assumes_fairness)
       fprintf(p->o->messages, "warning: --reduce por leaves nothing out for %s: %s\n",
               claim->description,
               counts ? "it may count steps" : "the model states its fairness");
@@ -290,7 +302,11 @@ static void warn_no_por(const struct plan *p) {
 }
 
 /* Partial order reduction of a product preserves only what the claim accepts. */
-bool plan_covers(const struct claim *claim, const struct search_options *search) {
+bool plan_covers(const struct plan *p, const struct plan_task *task,
+                 const struct search_options *search) {
+  const struct claim *claim = plan_claim_for(p, task, p->loaded, search->engine);
+  if (plan_is_refinement(p, task))
+    return false;
   return claim == NULL ||
          (claim->question == NULL && claim_follows_all(claim) && search->reduce.kind == NULL);
 }
@@ -344,7 +360,7 @@ static bool implies_safety(struct plan *p) {
     p->expects_safety |= counts && options_expected_verdict(value) != value;
   for (uint32_t i = 0; i < p->n_tasks && p->n_invariants == 0 && !p->is_automatic; i++) {
     const struct search_options search = required(p, &p->task[i]);
-    if (plan_covers(plan_claim_for(p, &p->task[i], p->loaded, search.engine), &search))
+    if (plan_covers(p, &p->task[i], &search))
       return false;
   }
   return is_asked;

@@ -25,11 +25,13 @@ bool plan_counts_deadlocks(const struct plan *, const struct plan_task *,
 uint32_t plan_required_partitions(const struct plan *, const struct plan_task *);
 /* The task's claim in the model as it was loaded; NULL for safety. */
 const struct claim *plan_claim(const struct plan *, const struct plan_task *);
-/* The same in a variant of the model, in the form that suits the engine. */
+/* True if it searches a variant that is observed for refinement, and not a product. */
+bool plan_is_refinement(const struct plan *, const struct plan_task *);
+/* The claim of the task's product in a variant, in the form that suits the engine; or NULL. */
 const struct claim *plan_claim_for(const struct plan *, const struct plan_task *,
                                    const struct loaded *, const struct engine *);
-/* True if a complete search for this claim finds every safety error. */
-bool plan_covers(const struct claim *, const struct search_options *);
+/* True if a complete search for the task finds every safety error. */
+bool plan_covers(const struct plan *, const struct plan_task *, const struct search_options *);
 /* Why the tasks cannot verify all that was asked, or NULL. */
 const char *plan_omission(const struct plan *);
 /* True if the options and the model let a search be abandoned and begun again. */

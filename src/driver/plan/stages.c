@@ -14,6 +14,7 @@
 
 #include "driver/load/applicable.h"
 #include "driver/methods/reductions.h"
+#include "driver/refine/refinement.h"
 
 #include "search/engine.h"
 #include "search/frontier/frontier.h"
@@ -91,6 +92,10 @@ bool stages_may_use_closure(const struct plan *p, const struct plan_task *task) 
          !(claim->has_cycles && p->mode.skips_cycles);
 }
 
+unsigned stages_unfit_for_refinement(const struct plan *p) {
+  return refinement_shows_values(p->loaded->refinement) ? REDUCE_POR : 0u;
+}
+
 /* What --reduce auto would choose for the task without fairness. */
 static struct stages_reductions unfair_reductions(const struct plan *p,
                                                   const struct plan_task *task) {
@@ -125,6 +130,10 @@ struct stages_reductions stages_reductions(const struct plan *p, const struct pl
     found.obstacle =
         (struct plan_obstacle){found.obstacle.reductions | REDUCE_POR, "stated fairness", NULL,
                                ir_position(l->model->first_fairness)};
+  if (plan_is_refinement(p, task)) {
+    found.obstacle.cause = found.obstacle.reductions != 0 ? found.obstacle.cause : "--refines";
+    found.obstacle.reductions |= stages_unfit_for_refinement(p);
+  }
   const unsigned off = found.obstacle.reductions | (p->mode.omits_por ? REDUCE_POR : 0u);
   /* Unless all are ruled out, the other passes consult the table themselves. */
   found.of_model &= off == REDUCE_ALL ? 0 : ~(off & REDUCE_MERGE);

@@ -37,4 +37,7 @@ bool stages_may_probe(const struct plan *, const struct plan_task *);
  * 0. */
 void stages_make_probe(struct search_options *, enum search_siblings, uint64_t n);
 
+/* The reductions that the search for refinement does without (enum ts_reduction). */
+unsigned stages_unfit_for_refinement(const struct plan *);
+
 #endif

@@ -70,6 +70,9 @@ static bool holds_compiler(const struct scheduler *sched) {
 
 /* ---- changes of state ---- */
 
+static void begin(struct scheduler *);
+
+/* Once the engine has ended for the other tasks, it begins again for refinement. */
 static void enter(struct scheduler *sched, enum job_sets_state state) {
   assert(state != SETS_UNTRIED);
   assert(state != SETS_BESIDE || has_own_core(sched->plan));
@@ -77,6 +80,11 @@ static void enter(struct scheduler *sched, enum job_sets_state state) {
   assert(session_check(sched->sets) == NULL);
   if (sched->plan->loaded->holds_cc != NULL)
     atomic_store(sched->plan->loaded->holds_cc, holds_compiler(sched));
+  if ((state == SETS_ANSWERED || state == SETS_GIVEN_UP) && !stop_is_due(sched->stop) &&
+      session_awaits_refinement(sched->tasks)) {
+    sched->tasks->sets_refine = true;
+    begin(sched);
+  }
 }
 
 /* From UNTRIED or YIELDED, or after a session that asks for another. */
@@ -135,7 +143,11 @@ static void work_for(struct scheduler *sched, uint64_t work) {
   const uint64_t end =
       work == UINT64_MAX ? work : work / 2 * SYMBOLIC_WORK_COST + sched->costs->cost;
   const uint32_t cores = sched->plan->threads.n;
-  while (is_under_way(sched->sets) && session_is_needed(sched->tasks)) {
+  while (is_under_way(sched->sets)) {
+    if (!session_is_needed(sched->tasks)) {
+      stop(sched, SETS_GIVEN_UP);
+      continue;
+    }
     const uint32_t wanted = symbolic_wanted_cores(sched->sets->engine);
     if (sched->tasks->leader == NULL)
       sched->reporter->busy = (struct progress_cores){.sets = MIN_OF(wanted, cores)};
@@ -150,8 +162,6 @@ static void work_for(struct scheduler *sched, uint64_t work) {
     if (sched->costs->cost >= end)
       return;
   }
-  if (is_under_way(sched->sets))
-    stop(sched, SETS_GIVEN_UP);
 }
 
 /* For tests: stops the engine ever more rarely, and begins again from its snapshots. */
@@ -192,6 +202,8 @@ static const char *why_open(const struct scheduler *sched, uint32_t task,
                             const struct claim *claim) {
   if (claim == NULL || session_may_answer(sched->tasks, task))
     return "was not decided on sets";
+  if (claim->kind == CLAIM_REFINEMENT)
+    return "observes values or parts of lines";
   return claim->assumes_fairness && sched->plan->loaded->ts->shape->fairness->may_return
              ? "assumes fairness across a chain of rendezvous"
              : "has variables";
@@ -404,7 +416,7 @@ static void finish(struct scheduler *sched) {
     begin(sched);
     work_to_end(sched);
   }
-  if (is_under_way(sched->sets))
+  while (is_under_way(sched->sets))
     stop(sched, SETS_GIVEN_UP);
 }
 

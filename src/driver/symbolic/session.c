@@ -3,6 +3,7 @@
 #include "driver/symbolic/session.h"
 
 #include "driver/attempt/widen.h"
+#include "driver/refine/refinement.h"
 
 #include "base/clock.h"
 #include "base/hash_chain.h"
@@ -226,7 +227,7 @@ static bool lacked_memory(const struct job_task *t) {
          !t->attempt->result.stats.sets.is_used;
 }
 
-bool session_may_answer(const struct job_tasks *tasks, uint32_t task) {
+static bool is_answerable(const struct job_tasks *tasks, uint32_t task) {
   const struct plan *plan = tasks->plan;
   const struct ts *ts = plan->loaded->ts;
   const struct plan_task *t = &plan->task[task];
@@ -234,7 +235,21 @@ bool session_may_answer(const struct job_tasks *tasks, uint32_t task) {
   const bool needs_answer = tasks_is_open(tasks, task) || lacked_memory(&tasks->at[task]);
   const bool serves_queries = t == plan->beside_queries || t->query != NULL;
   return needs_answer && !serves_queries && ts->stepper != NULL &&
-         (claim == NULL || can_check(ts->shape, claim));
+         (plan_is_refinement(plan, t) ? refinement_reads_lines_only(plan->loaded->refinement)
+                                      : claim == NULL || can_check(ts->shape, claim));
+}
+
+bool session_may_answer(const struct job_tasks *tasks, uint32_t task) {
+  return plan_is_refinement(tasks->plan, &tasks->plan->task[task]) ==
+             tasks->sets_refine &&
+         is_answerable(tasks, task);
+}
+
+bool session_awaits_refinement(const struct job_tasks *tasks) {
+  for (uint32_t i = 0; i < tasks->plan->n_tasks && !tasks->sets_refine; i++)
+    if (plan_is_refinement(tasks->plan, &tasks->plan->task[i]))
+      return is_answerable(tasks, i);
+  return false;
 }
 
 bool session_is_needed(const struct job_tasks *tasks) {
@@ -279,9 +294,12 @@ void session_inform(struct job_sets *sets) {
   }
 }
 
-/* True if the plan chooses the reductions, and the user accepts those of this engine. */
-static bool may_abstract(const struct plan *plan) {
-  return plan->is_automatic && plan->config->plan.may_abstract && plan->loaded->model != NULL;
+/* True if the plan chooses the reductions, and the user accepts those of this engine. No
+ * argument covers them for a monitor. */
+static bool may_abstract(const struct job_sets *sets) {
+  const struct plan *plan = sets->plan;
+  return plan->is_automatic && plan->config->plan.may_abstract && plan->loaded->model != NULL &&
+         !sets->tasks->sets_refine;
 }
 
 /* The variant has the reductions that all its tasks allow without admitting more runs. */
@@ -292,7 +310,7 @@ static struct variant_key key_of(const struct job_sets *sets) {
   for (uint32_t i = 0; i < sets->plan->n_tasks; i++)
     if (session_may_answer(sets->tasks, i))
       key.reductions &= job_variant_key(sets->job, i, PLAN_PROBE).reductions;
-  if (may_abstract(sets->plan) && sets->plan->loaded->model->runs_anywhere &&
+  if (may_abstract(sets) && sets->plan->loaded->model->runs_anywhere &&
       !sets->saved.needs_removals)
     key.reductions |= REDUCE_STAY & ~sets->tasks->settings->distrusted;
   if (session_has_snapshots(sets) && (sets->saved.reductions & ~key.reductions) == 0)
@@ -300,8 +318,12 @@ static struct variant_key key_of(const struct job_sets *sets) {
   if (sets->saved.layout_size > key.layout_size)
     key.layout_size = sets->saved.layout_size;
   key.is_brief = loaded_is_compiled(sets->plan->loaded);
-  return key.reductions == first.reductions && key.layout_size == first.layout_size ? first
-                                                                                    : key;
+  if (sets->tasks->sets_refine)
+    key.observed = variants_observed_with(key.reductions);
+  return key.reductions == first.reductions && key.layout_size == first.layout_size &&
+                 !key.observed
+             ? first
+             : key;
 }
 
 bool session_has_answers(const struct job_sets *sets) {
@@ -355,7 +377,10 @@ static void add_questions(const struct job_sets *sets, struct session *s) {
               (struct session_purpose){.task = TS_NONE});
   nets_add_queries(sets->tasks, s);
   for (uint32_t i = 0; i < plan->n_tasks; i++) {
-    const bool has_claim = plan->task[i].claim != TS_NONE;
+    const bool refines = plan_is_refinement(plan, &plan->task[i]);
+    const bool has_claim = plan->task[i].claim != TS_NONE && !refines;
+    if (refines != sets->tasks->sets_refine)
+      continue;
     if (has_claim && session_may_answer(sets->tasks, i))
       add_claim(plan, s, i);
     else if (!has_claim && plan->queries.n == 0)
@@ -399,9 +424,9 @@ static bool open_engine(struct job_sets *sets) {
                                  loaded_net(l)->counter_bits < WIDEN_MAX_BITS;
   s->options.is_tentative = is_tentative;
   /* An abstraction may hide a vacuous pass. */
-  s->options.abstracts = may_abstract(plan) && !plan->config->properties.fails_if_vacuous &&
+  s->options.abstracts = may_abstract(sets) && !plan->config->properties.fails_if_vacuous &&
                          !sets->tasks->settings->distrusts_abstraction;
-  s->options.zeroes = may_abstract(plan) && !sets->tasks->settings->distrusts_abstraction;
+  s->options.zeroes = may_abstract(sets) && !sets->tasks->settings->distrusts_abstraction;
   s->options.fairness = plan->search.fairness;
   s->options.is_audited = plan->config->checks.audits;
   s->options.profile = !is_tentative || plan->config->output.has_profile ? v->profile : NULL;

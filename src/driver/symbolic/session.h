@@ -5,10 +5,13 @@
 #include "driver/job/sets.h"
 #include "driver/symbolic/state.h"
 
-/* True if the engine can answer the task, and that is open or has run out of memory. */
+/* True if the engine can answer the task, and that is open or has run out of memory. Refinement
+ * has a variant of its own, so it waits for `sets_refine` (job/settings.h). */
 bool session_may_answer(const struct job_tasks *, uint32_t task);
 /* True if it can answer some task, or some query that the searches have left open. */
 bool session_is_needed(const struct job_tasks *);
+/* True if refinement waits for that, and the engine can check it. */
+bool session_awaits_refinement(const struct job_tasks *);
 /* Tells the engine which questions have been answered in other ways, or have become simpler,
  * and what a state costs the leader. */
 void session_inform(struct job_sets *);

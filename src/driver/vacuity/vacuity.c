@@ -7,6 +7,8 @@
  */
 #include "driver/vacuity/vacuity.h"
 
+#include "driver/refine/refinement.h"
+
 #include "lang/conditions.h"
 #include "ts/product/claim_steps.h"
 
@@ -34,7 +36,7 @@ struct findings {
 
 static void add(struct findings *f, struct outcome_finding finding) {
   for (uint32_t i = f->list.n; i-- > 0 && f->list.at[i].property == finding.property;)
-    if (finding.kind != OUTCOME_ASSERTION && strcmp(f->list.at[i].text, finding.text) == 0)
+    if (finding.kind < OUTCOME_ASSERTION && strcmp(f->list.at[i].text, finding.text) == 0)
       return;
   *ARENA_PUSH(f->l->arena, &f->list) = finding;
   f->out->at = f->list.at;
@@ -164,6 +166,18 @@ static void find_constant_invariants(struct findings *f, uint32_t task) {
   }
 }
 
+/* ---- refinement ---- */
+
+static void find_unmatched(struct findings *f, uint32_t task) {
+  const struct refinement_statements list =
+      refinement_unmatched(f->tasks->at[task].attempt->variant->loaded);
+  for (uint32_t i = 0; i < list.n; i++)
+    add(f, (struct outcome_finding){
+               OUTCOME_UNMATCHED, task,
+               arena_printf(f->l->arena, "no step of the model matches '%s'", list.at[i]->text),
+               list.at[i]->position});
+}
+
 /* ---- conditions ---- */
 
 static bool safety_has_conditions(const struct findings *f) {
@@ -235,6 +249,10 @@ static bool examine(struct findings *f, uint32_t task) {
   if (!is_verified(f->tasks, task) ||
       (claim != NULL && (claim->question != NULL || claim_is_label(claim))))
     return false;
+  if (plan_is_refinement(f->tasks->plan, &f->tasks->plan->task[task])) {
+    find_unmatched(f, task);
+    return false;
+  }
   find_labels(f, task);
   if (claim != NULL && f->list.n == before)
     find_initial(f, task, claim);

@@ -103,6 +103,7 @@ static void place_variable(struct frames *f, struct ir_variable *v) {
   x->scope = (struct ts_scope){f->owner, v->scope.line, v->scope.length};
   x->is_internal = v->is_internal;
   x->is_hidden = v->is_unlisted;
+  x->is_monitor = f->model->monitor != NULL && v == &f->model->monitor->state;
   if (v->is_hidden) /* it keeps its bytes, which are always zero */
     for (uint32_t i = 0; i < v->length; i++)
       f->slots.at[f->slots.n - 1 - i].bits = 0;

@@ -46,6 +46,8 @@ void encoding_open(struct encoding *, struct machine *, bool is_partial);
 /* Adds a covered node, with its steps. */
 void encoding_add_node(struct encoding *, uint32_t process, uint32_t location);
 void encoding_add_property(struct encoding *, const struct ir_property *);
+/* Demands that each value that a monitor reads is preserved (ir_add_shown()). */
+void encoding_add_shown(struct encoding *);
 void encoding_add_claim(struct encoding *, uint32_t claim);
 /* Adds only the states in which a claim `[] p` waits, so that it may be mapped to another one.
  * Returns its vertex, or TS_NONE if it had to be added like any claim. */

@@ -19,7 +19,8 @@ enum sort {
   SORT_CHANGE,
   SORT_CLAIM,
   SORT_INVARIANT,
-  SORT_ATOMS
+  SORT_ATOMS,
+  SORT_SHOWN
 };
 
 /* The upper half of the label of an arc. */

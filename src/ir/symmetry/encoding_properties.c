@@ -21,6 +21,18 @@ void encoding_add_property(struct encoding *e, const struct ir_property *p) {
   graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_PROPERTY, p->is_assertion), mark);
 }
 
+void encoding_add_shown(struct encoding *e) {
+  const struct ir_model *m = e->network->model;
+  for (uint32_t i = 0; i < m->n_measures && m->monitor != NULL; i++) {
+    const uint32_t mark = e->graph.pending.n;
+    machine_begin(e->machine, NULL, NULL);
+    encoding_push(e, ROLE_OPERAND, 0,
+                  encoding_number(e, machine_evaluate(e->machine, m->measure[i].value)));
+    encoding_push_faults(e, &e->machine->faults, 0);
+    graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_SHOWN, i), mark);
+  }
+}
+
 /* Adds what an edge or the start of a claim writes to its variables, with a unique label. */
 static void add_change(struct encoding *e, uint32_t index) {
   const struct ir_change *change = &e->network->model->changes.at[index];
@@ -166,6 +178,7 @@ void encoding_add_model(struct encoding *e) {
         encoding_add_node(e, i, l);
   for (uint32_t i = 0; i < n->model->n_properties; i++)
     encoding_add_property(e, &n->model->property[i]);
+  encoding_add_shown(e);
   if (n->model->claim_start != 0)
     add_change(e, n->model->claim_start - 1);
 }

@@ -472,8 +472,27 @@ uint32_t machine_condition(struct machine *m, const struct ir_expr *e) {
 
 /* ---- effects ---- */
 
+/* Nothing is known of what a monitor makes of a print. So a renaming must preserve the order of
+ * prints, each argument, and whether that fails. The first cell stands for its whole state. */
+static void feed_monitor(struct machine *m, const struct ir_effect *e) {
+  const uint32_t cell = m->network->model->monitor->state.first_slot, mark = m->terms->stack.n;
+  const struct faults before = machine_take_faults(m);
+  term_push(m->terms, machine_read(m, cell));
+  for (uint32_t i = 0; i < e->n_arguments; i++) {
+    term_push(m->terms, machine_evaluate(m, e->argument[i]));
+    const struct faults own = machine_take_faults(m);
+    term_push(m->terms, term_or(m->terms, own.of[FAULT_ERROR], own.of[FAULT_EXCLUSIVE]));
+  }
+  m->faults = before;
+  const struct term printed = {
+      .kind = TERM_PRINTED, .value = (int32_t)e->statement, .range = {0, INT32_MAX}};
+  machine_write(m, cell, term_make(m->terms, printed, mark));
+}
+
 /* The step goes on after an error in the argument of a printf, but not after one in `_ = e`. */
 static void print(struct machine *m, const struct ir_effect *e) {
+  if (e->target != NULL)
+    feed_monitor(m, e);
   for (uint32_t i = 0; i < e->n_arguments; i++) {
     if (!ir_may_fail(e->argument[i]))
       continue;

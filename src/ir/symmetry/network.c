@@ -367,6 +367,13 @@ static void pin(struct cell *c) {
   c->values.is_any = true;
 }
 
+static void add_monitor(struct network *n, const struct ir_variable *state) {
+  for (uint32_t i = 0; i < state->length; i++) {
+    n->terms.cell[state->first_slot + i].range = ir_type_range(state->type);
+    pin(&n->terms.cell[state->first_slot + i]);
+  }
+}
+
 /* The variables of claims are pinned, since the product updates them after the renaming. */
 void network_find_cells(struct network *n) {
   const struct ir_model *m = n->model;
@@ -386,7 +393,10 @@ void network_find_cells(struct network *n) {
   n->constants = m->has_instances ? instance_constants(m) : NULL;
   const bool *is_written = find_written(n);
   for (uint32_t i = 0; i < m->n_globals; i++)
-    add_variable(n, &uses, is_written, NULL, m->global[i]);
+    if (m->monitor != NULL && m->global[i] == &m->monitor->state)
+      add_monitor(n, m->global[i]);
+    else
+      add_variable(n, &uses, is_written, NULL, m->global[i]);
   for (struct actor *a = n->actor; a < n->actor + n->n_actors; a++) {
     add_location(n, a);
     for (uint32_t i = 0; i < a->process->n_variables; i++)

@@ -19,7 +19,7 @@ enum { MIN_COPY = 3 }; /* edges; smaller proctypes look alike by chance */
 
 enum { MAX_CONFLICTING = 3 }; /* items that are read beside the culprit */
 
-enum item_kind { ITEM_NODE, ITEM_PROPERTY, ITEM_CLAIM };
+enum item_kind { ITEM_NODE, ITEM_SHOWN, ITEM_PROPERTY, ITEM_CLAIM };
 
 /* For a node, `index` is the first of the similar processes, and it stands for all of them. */
 struct item {
@@ -88,6 +88,8 @@ static void list_items(struct diagnosis *d, const bool *has_claim) {
     for (uint32_t i = 0; i < n->n_actors; i++)
       if (pass == 0 ? d->size[i] > 1 : d->size[i] == 1)
         add_nodes(d, i);
+  if (n->model->monitor != NULL)
+    *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_SHOWN};
   for (uint32_t i = 0; i < n->model->n_properties; i++)
     *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_PROPERTY, .index = i};
   for (uint32_t i = 0; i < n->model->claims.n; i++)
@@ -100,6 +102,8 @@ static void encode_item(const struct diagnosis *d, struct encoding *e, struct it
   for (uint32_t i = 0; i < n->n_actors && item.kind == ITEM_NODE; i++)
     if (d->leader[i] == item.index && n->actor[i].node[item.location].is_covered)
       encoding_add_node(e, i, item.location);
+  if (item.kind == ITEM_SHOWN)
+    encoding_add_shown(e);
   if (item.kind == ITEM_PROPERTY)
     encoding_add_property(e, &n->model->property[item.index]);
   if (item.kind == ITEM_CLAIM)
@@ -577,6 +581,8 @@ struct ts_obstacle group_obstacle(struct machine *machine, const bool *has_claim
   const struct item item = d.item.at[culprit];
   if (item.kind == ITEM_NODE)
     return describe_node(&d, reading, culprit);
+  if (item.kind == ITEM_SHOWN)
+    return (struct ts_obstacle){"the shown values tell the processes apart", {0}};
   if (item.kind == ITEM_PROPERTY)
     return (struct ts_obstacle){"an invariant tells the processes apart",
                                 ir_position(m->property[item.index].span)};

@@ -41,6 +41,7 @@ enum term_kind {
   TERM_OPERATOR, /* `op` of the arguments; IR_ADD also adds `value` */
   TERM_TRUNCATE, /* the lowest `value` bits of arg[0], as a signed number if `op` is 1 */
   TERM_SWITCH,   /* pairs of a condition and a value; at most one condition holds */
+  TERM_PRINTED,  /* the state of a monitor after print `value` of the further arguments */
   TERM_POLL      /* a test of the messages in channel `value`; `op` says which */
 };
 

@@ -137,7 +137,11 @@ struct ir_edge weak_read_conditions(struct weak_reader *r, const struct weak_pro
 
 static struct ir_effect read_effect(struct weak_reader *r, const struct ir_effect *original,
                                     const struct weak_edge *e) {
-  const struct weak_load context = {.effect = original, .edge = e};
+  const struct weak_load context = {.effect = original,
+                                    .edge = e,
+                                    .is_observed = original->kind == IR_PRINT &&
+                                                   original->text != NULL &&
+                                                   r->weak->options->observes_prints};
   struct ir_effect effect = *original;
   struct ir_expr **argument =
       ARENA_ARRAY(r->weak->arena, effect.n_arguments + 1, struct ir_expr *);

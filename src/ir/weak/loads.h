@@ -17,6 +17,7 @@ struct weak_load {
   const struct weak_edge *edge;   /* the edge that has the load; NULL: it is plain */
   bool is_locked;
   struct ir_expr *locked_if; /* the rewritten `stores_if` of a locked one, or NULL */
+  bool is_observed;  /* its effect prints a line that is compared with a specification */
   bool is_inherited; /* from the guard of an earlier option, which an `else` tests too */
 };
 
@@ -64,9 +65,10 @@ bool weak_is_own_element(const struct ir_expr *reference);
 /* True if edge i may block until another process has moved. The roles must be assigned. */
 bool weak_may_wait(struct weak *, const struct weak_process *, uint32_t i);
 
-/* False for what an assertion or a print reads, which the modelled program does not load. */
+/* False for what an assertion or an unobserved print reads, which the modelled program does not
+ * load. */
 static inline bool weak_is_program_load(const struct weak_load *load) {
-  return load->effect == NULL ||
+  return load->effect == NULL || load->is_observed ||
          (load->effect->kind != IR_ASSERT && load->effect->kind != IR_PRINT);
 }
 

@@ -36,6 +36,7 @@ struct weak_options {
   uint32_t bound;                /* as in struct ts_weak; at least 1 */
   enum ts_full_buffer when_full; /* to stop is to raise a fault with `is_overflow` */
   enum ts_reading reading;
+  bool observes_prints; /* so they load what they read, like any statement of the program */
   struct weak_words role[TS_PRIVATE]; /* the variables that are given each other role */
   struct weak_words fence, no_fence;  /* names of places, or "all" */
   struct weak_words locked;           /* lines, inlines, "init" or "all" */

@@ -257,13 +257,15 @@ static void add_texts(struct arena *arena, struct characters *all, const char *c
     characters_printf(arena, all, " %s", text[i]);
 }
 
-/* The expressions of the command line as one text. */
+/* The other texts that may use the macros of the command line, as one. */
 static const char *later_texts(struct arena *arena, const struct language_options *o) {
   struct characters all = {0};
   add_texts(arena, &all, o->condition, o->n_conditions);
   add_texts(arena, &all, o->formula, o->n_formulas);
   add_texts(arena, &all, o->value, o->n_values);
   add_texts(arena, &all, o->goal, o->n_goals);
+  if (o->companion != NULL)
+    add_texts(arena, &all, &o->companion->text, 1);
   return characters_text(&all);
 }
 

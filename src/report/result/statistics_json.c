@@ -14,6 +14,7 @@
 #include "report/result/fairness.h"
 #include "report/result/plan.h"
 #include "report/result/profile.h"
+#include "report/result/refined.h"
 #include "report/result/sets.h"
 #include "report/result/symmetry.h"
 #include "report/result/unreached.h"
@@ -55,8 +56,10 @@ static void write_error(struct json *json, const struct outcome *run) {
     json_put_null(json, "length");
   write_cycle(json, known ? error->trail.n_events : 0, known ? error->trail.n_cycle : 0);
   json_put_string(json, "values", run->why == NULL ? NULL : run->why->values);
-  if (run->why != NULL)
+  if (run->why != NULL) {
     bad_step_write_json(&run->why->step, json);
+    observations_write_json(&run->why->observations, json);
+  }
   json_put_unsigned(json, "removals", run->n_removals);
   json_close_object(json);
 }
@@ -471,6 +474,7 @@ void outcome_write_json(const struct outcome *run, FILE *file) {
   unreached_write(&json, run);
   vacuous_write(run, &json);
   cuts_write(run, &json);
+  refined_write(run, &json);
   asked_write_values(run, &json);
   expected_write(run, &json);
   profile_write(run, &json);

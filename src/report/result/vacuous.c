@@ -40,7 +40,8 @@ void vacuous_print(const struct outcome *run, const char *head, bool color, FILE
 }
 
 void vacuous_write(const struct outcome *run, struct json *json) {
-  static const char *const kind[] = {"condition", "initial-state", "label", "assertion"};
+  static const char *const kind[] = {"condition", "initial-state", "label", "assertion",
+                                     "unmatched"};
   const struct outcome_vacuity *v = &run->vacuity;
   json_open_object(json, "vacuity", false);
   json_put_bool(json, "complete", v->is_complete);

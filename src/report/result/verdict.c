@@ -196,6 +196,15 @@ static bool claim_text(const struct search_error *error, const struct claim *cla
   return true;
 }
 
+static bool rejection_text(const struct outcome *run, char *text, size_t size) {
+  const char *file = ts_notes(run->shape)->observations->specification;
+  const struct observations *o = run->why == NULL ? NULL : &run->why->observations;
+  if (o == NULL || o->specification == NULL)
+    return snprintf(text, size, "%s does not allow an observation", file) > 0;
+  return snprintf(text, size, "%s does not allow observation %u, '%.200s'", file, o->made.n,
+                  o->made.at[o->made.n - 1].text) > 0;
+}
+
 /* error->index selects a fault, a state property or, for the kinds from SEARCH_UNBOUNDED on, a
  * flaw of a Petri net. */
 bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
@@ -209,6 +218,8 @@ bool outcome_error_text(const struct outcome *run, char *text, size_t size) {
   if (claim != NULL && run->why != NULL && run->why->failing != NULL)
     return snprintf(text, size, "%s does not hold for %s", claim->description,
                     run->why->failing) > 0;
+  if (search_is_rejection(shape, error))
+    return rejection_text(run, text, size);
   if (claim != NULL && claim_text(error, claim, text, size))
     return true;
   if (error->kind == SEARCH_DEADLOCK) {

@@ -558,6 +558,13 @@ static void print_marks(const struct steps *steps) {
   }
 }
 
+static void print_remarks(const struct steps *steps, uint64_t number) {
+  const struct remarks *remarks = &steps->remarks;
+  for (uint32_t i = remarks_from(remarks, number);
+       i < remarks->n && remarks->at[i].step == number; i++)
+    fprintf(steps->out, "%*s= %s\n", steps_indent(steps), "", remarks->at[i].text);
+}
+
 /* Prints the step that steps->details has read. `after` is NULL if it has no successor. */
 static void print_step(const struct steps *steps, uint64_t number, const struct ts_edge *edge,
                        const uint8_t *after) {
@@ -568,10 +575,7 @@ static void print_step(const struct steps *steps, uint64_t number, const struct 
     print_custom_event(steps, number, text);
   else
     print_movers(steps, number, edge, action, n);
-  const struct remarks *remarks = &steps->remarks;
-  for (uint32_t i = remarks_from(remarks, number);
-       i < remarks->n && remarks->at[i].step == number; i++)
-    fprintf(steps->out, "%*s= %s\n", steps_indent(steps), "", remarks->at[i].text);
+  print_remarks(steps, number);
   print_wraps(steps);
   print_marks(steps);
   print_fault(steps, number, edge);
@@ -700,6 +704,7 @@ static void print_walked(struct steps *steps, const struct search_walk *walk) {
     details_read_initial(steps->details, walk->state);
     print_wraps(steps);
     steps_initial_state(steps, walk->state);
+    print_remarks(steps, 0);
   }
   const bool is_shown = walk->edge == NULL || replay_event(steps, walk, after);
   if (after != NULL) {

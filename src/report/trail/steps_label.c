@@ -110,6 +110,8 @@ const char *steps_statement_in(const struct ts_shape *shape, const struct ts_edg
 }
 
 const char *steps_fault_kind(const struct ts_fault *fault, const struct ts_edge *edge) {
+  if (fault->is_rejection)
+    return CLAIM_REFINEMENT_NAME;
   if (fault->is_exclusive)
     return "exclusive use";
   if ((edge->kind != TS_ASSERTION || fault->has_successor) && !fault->is_assertion)

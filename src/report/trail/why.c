@@ -246,6 +246,11 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
                                       (error->kind == SEARCH_CLAIM && !error->in_last_event))};
   if (error->kind >= SEARCH_UNBOUNDED)
     return false;
+  if (error->trail.initial != TS_NONE && search_is_rejection(ts->shape, error)) {
+    const struct observations_source *source = ts_notes(ts->shape)->observations;
+    why->reordering = reordering_find(ts, error, NULL, budget, arena);
+    return source->find(source, ts, &error->trail, &why->observations);
+  }
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0) {
     const struct claim_blame blame = search_trail_failing(ts, &error->trail, arena);
     why->failing = blame.values;
@@ -392,6 +397,7 @@ void why_print_cause(const struct why *why, const struct steps *steps) {
     fprintf(steps->out, "%*swhere %s\n", steps_note_indent(steps), "", why->values);
   bad_step_print(&why->step, steps);
   print_reordering(why, steps);
+  observations_print(&why->observations, steps);
   writers_print(&why->writers, steps);
   if (why->lack != TS_NO_LACK)
     fprintf(steps->out, "%*shint: %s\n", indent, "",

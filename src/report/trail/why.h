@@ -10,6 +10,7 @@
 
 #include "report/trail/bad_step.h"
 #include "report/trail/cycle.h"
+#include "report/trail/observations.h"
 #include "report/trail/reordering.h"
 #include "report/trail/waiters.h"
 #include "report/trail/writers.h"
@@ -27,6 +28,7 @@ struct why {
   const char *failing;          /* the values for which a formula fails on a lasso, or NULL */
   struct bad_step step;
   struct cycle cycle;
+  struct observations observations;
   struct reordering reordering;
   bool is_of_claim;  /* the run violates the claim, and not a property of the model */
   bool is_deadlock;  /* a finite run ends with a process stuck outside a valid end */

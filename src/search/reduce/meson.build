@@ -1,5 +1,5 @@
 search_sources += files(
-  'apply.c', 'choose.c', 'reduce.c', 'reducer.c',
+  'apply.c', 'choose.c', 'covering.c', 'reduce.c', 'reducer.c',
   'commute/edge_lean.c', 'commute/sleep.c', 'commute/tnf.c',
   'por/accord.c', 'por/choice_cache.c', 'por/coarse_sets.c', 'por/conflict.c', 'por/cost_model.c',
   'por/dependencies.c', 'por/fair_steps.c',

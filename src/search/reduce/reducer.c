@@ -1,6 +1,8 @@
 /* reducer.c - opens, saves and closes the reductions of a worker. */
 #include "search/reduce/reducer.h"
 
+#include "search/reduce/covering.h"
+
 #include "search/frontier/frontier.h"
 
 /* Whether the ignoring problem matters. It does not if only deadlocks can be found. In a
@@ -74,6 +76,8 @@ void reducer_close(struct reducer *r, struct budget *budget) {
   stack_proviso_free(&r->stack_proviso);
   queue_proviso_free(&r->queue_proviso, budget);
   tentative_close(&r->tentative, budget);
+  covering_close(r->covering);
+  r->covering = NULL;
 }
 
 bool reducer_serialize(struct reducer *r, struct budget *budget, struct sink *sink) {

@@ -38,6 +38,7 @@ struct reducer {
   const uint64_t *skipped; /* worker_skip() of the state that is being expanded */
   uint32_t outcome;        /* enum por_outcome of the last expanded state */
   struct cost_model cost_model;
+  struct covering *covering; /* covering.h; may be NULL */
 };
 
 /* The bit that stands for a state in a one-word Bloom filter. */

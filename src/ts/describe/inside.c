@@ -155,7 +155,9 @@ static void append_argument(struct inside *in, char conversion, int32_t value) {
   const struct ts_field field = {.n_values = conversion == 'e' ? notes->n_symbols : 0,
                                  .values = notes->symbol};
   struct value_text text = {{(char)value}};
-  if (conversion == 'u' || conversion == 'x' || conversion == 'o')
+  if (conversion == 'c' && (uint8_t)value == 0)
+    strcpy(text.at, "\\0");
+  else if (conversion == 'u' || conversion == 'x' || conversion == 'o')
     snprintf(text.at, sizeof text.at,
              conversion == 'u'   ? "%u"
              : conversion == 'x' ? "%x"
@@ -174,12 +176,21 @@ static void append_format(struct inside *in, const char *at, const struct inside
     } else if (i < note->n_values) {
       if (note->unknown >> MIN_OF(i, 31) & 1)
         append(in, "?");
-      else if (*at == 'c' && (uint8_t)note->value[i] == 0)
+      else if (*at == 'c' && (uint8_t)note->value[i] == 0 && !in->shows_nulls)
         return;
       else
         append_argument(in, *at, note->value[i]);
       i++;
     }
+}
+
+bool inside_ends_line(const char *format) {
+  bool ends = false;
+  for (const char *at = format; *at != '\0'; at++) {
+    ends = *at == '\n';
+    at += *at == '%' && at[1] != '\0';
+  }
+  return ends;
 }
 
 static void append_print(struct inside *in, const struct inside_note *note) {

@@ -25,7 +25,8 @@ struct inside {
   uint64_t capacity;
   char *text; /* the latest result of inside_text() or inside_output() */
   uint64_t text_length, text_capacity;
-  bool is_cut; /* memory ran out for `text` */
+  bool is_cut;      /* memory ran out for `text` */
+  bool shows_nulls; /* set by the caller: a printed null is written as \0, and ends nothing */
 };
 
 /* False if the budget is exhausted. */
@@ -65,6 +66,9 @@ struct value_name inside_channel_name(const struct inside_note *);
 
 /* What a print with this format makes of the note's arguments. Valid until the next text. */
 const char *inside_format(struct inside *, const char *format, const struct inside_note *);
+/* True if the text of this format ends with a newline, whatever the arguments are. That
+ * assumes `shows_nulls`. */
+bool inside_ends_line(const char *format);
 
 /* Reads an event and returns all that it prints, which is valid until the next text. NULL if
  * inside_read() fails or memory ran out. */

@@ -149,14 +149,15 @@ static int compare_parts(const void *a, const void *b) {
   return order != 0 ? order : (x->variable > y->variable) - (x->variable < y->variable);
 }
 
-/* A channel is represented by the variable that counts its messages. */
+/* A channel is represented by the variable that counts its messages. A monitor is left out,
+ * since it would pass for a counter that keeps growing. */
 static void list_parts(struct profile *p) {
   const struct ts_shape *shape = p->shape;
   for (uint32_t i = 0; i < shape->n_variables; i++) {
     const struct ts_variable *v = &shape->variable[i];
     const struct ts_channel *c =
         v->channel == 0 ? NULL : &ts_notes(shape)->channel[v->channel - 1];
-    if (v->n_slots > 0 && shape->slot[v->first_slot].bits > 0 &&
+    if (v->n_slots > 0 && shape->slot[v->first_slot].bits > 0 && !v->is_monitor &&
         (c == NULL || c->count == v->first_slot))
       p->part[p->n_parts++] = (struct part){v, c, 0};
   }

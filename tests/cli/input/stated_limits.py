@@ -97,6 +97,7 @@ SYMBOLIC_LIMITS = [
     Limit("steps of one `d_step`", m.d_step_steps, 2 ** 24 + 1, 0, NO_SETS, True),
 ]
 BEYOND_TEST_MACHINES = ["states with `--cycles owcty`", "nodes of the sets"]
+ELSEWHERE = ["with `--refines`"]  # in refinement.py
 
 ENGINES = {"plain": ["--engine", "explicit"], "reduced": ["--reduce", "auto"], "symbolic": ["--engine", "symbolic"]}
 FEW = [("tcc", "reduced"), ("none", "symbolic")]
@@ -148,7 +149,7 @@ def try_limits(t, ways, with_slow):
 def check_each_row_of_the_page_has_an_input(t):
     page = (Path(t.source) / "docs" / "reference" / "limits.md").read_text()
     rows = re.findall(r"(?m)^\| (?!Quantity|---)(.*) \|$", page[page.index("## All models"):])
-    known = [limit.row for limit in LIMITS + SYMBOLIC_LIMITS] + BEYOND_TEST_MACHINES
+    known = [limit.row for limit in LIMITS + SYMBOLIC_LIMITS] + BEYOND_TEST_MACHINES + ELSEWHERE
     assert not [row for row in rows if not row.startswith(tuple(known))]
     assert not [start for start in known if not any(row.startswith(start) for row in rows)]
 

@@ -23,6 +23,8 @@ void lower_check_initially_target(struct promela_lower *l, const struct promela_
 }
 
 void lower_check_initially_stmt(struct promela_lower *l, const struct promela_stmt *s) {
+  if (s->kind == PROMELA_PRINTF || s->kind == PROMELA_PRINTM)
+    l->initial_print = s->span;
   if (s->kind == PROMELA_C_CODE)
     refuse(l, s->span, "have embedded C");
   if (s->kind == PROMELA_SET_PRIORITY || s->kind == PROMELA_EXCLUSIVE)

@@ -93,6 +93,7 @@ struct promela_lower {
   const struct ir_process *created; /* the process whose initialisers are lowered, or NULL */
   bool in_effect;                   /* lowering a statement other than a condition */
   bool initialising;                /* globals evaluate to their initial values */
+  struct span initial_print;        /* a print in `initially`, which prints nothing; if any */
   bool in_initially;                /* that sequence is being scanned */
   bool is_unrolled;                 /* the expression being lowered is from a binder or `let` */
   struct ir_form *quantifier;       /* the one whose copies are being lowered, or NULL */

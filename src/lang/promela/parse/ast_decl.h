@@ -106,7 +106,7 @@ struct promela_channel {
 enum promela_visibility {
   PROMELA_PLAIN,
   PROMELA_HIDDEN, /* not part of the state */
-  PROMELA_SHOW,   /* concerns output only */
+  PROMELA_SHOW,   /* observed, in a specification */
   PROMELA_LOCAL   /* a promise about its use, which is ignored */
 };
 

@@ -7,7 +7,7 @@
  * PCRE2 reads a line as UTF-8, and as Latin-1 if it is none. Under PCRE2_MATCH_INVALID_UTF not
  * even a dot would match an invalid byte, and --only would lose the line.
  */
-#include "cli/runs/patterns.h"
+#include "driver/lines/patterns.h"
 
 #include "base/exit_status.h"
 

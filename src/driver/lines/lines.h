@@ -1,8 +1,8 @@
 /* lines.h - splits a model's output into lines, and selects those that count. */
-#ifndef CAIRN_CLI_RUNS_LINES_H
-#define CAIRN_CLI_RUNS_LINES_H
+#ifndef CAIRN_DRIVER_LINES_LINES_H
+#define CAIRN_DRIVER_LINES_LINES_H
 
-#include "cli/runs/patterns.h"
+#include "driver/lines/patterns.h"
 
 #include "base/hash_table.h"
 #include "base/text.h"

@@ -1,5 +1,5 @@
 /* lines.c - splits a model's output into lines, and selects those that count. See lines.h. */
-#include "cli/runs/lines.h"
+#include "driver/lines/lines.h"
 
 #include <ctype.h>
 #include <string.h>

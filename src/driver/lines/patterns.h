@@ -3,8 +3,8 @@
  * A match that cannot be decided is never taken for a failed one: the functions report it, and
  * jump to the guard of the model's arena.
  */
-#ifndef CAIRN_CLI_RUNS_PATTERNS_H
-#define CAIRN_CLI_RUNS_PATTERNS_H
+#ifndef CAIRN_DRIVER_LINES_PATTERNS_H
+#define CAIRN_DRIVER_LINES_PATTERNS_H
 
 #include "driver/load/loader.h"
 
