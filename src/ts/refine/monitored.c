@@ -157,11 +157,34 @@ static struct ts_rows with_monitor(struct ts_rows sets, uint32_t n, uint32_t fir
   return (struct ts_rows){start, item};
 }
 
-/* The model's own analyses do not know which events change a shown value. So any may move the
- * monitor, and no two are independent. */
+/* Adds a group of all slots, and makes it the read set of each action. */
+static void read_everything(struct ts_shape *shape, struct arena *arena) {
+  const uint32_t n = shape->n_groups, n_ranges = n == 0 ? 0 : shape->group_start[n];
+  uint32_t *group_start = ARENA_ARRAY(arena, n + 2, uint32_t);
+  struct ts_range *group = ARENA_ARRAY(arena, n_ranges + 1, struct ts_range);
+  uint32_t *start = ARENA_ARRAY(arena, shape->n_actions + 1, uint32_t);
+  uint32_t *item = ARENA_ARRAY(arena, shape->n_actions + 1, uint32_t);
+  for (uint32_t g = 1; g <= n; g++)
+    group_start[g] = shape->group_start[g];
+  for (uint32_t i = 0; i < n_ranges; i++)
+    group[i] = shape->group[i];
+  group[n_ranges] = (struct ts_range){0, shape->n_slots};
+  group_start[n + 1] = n_ranges + 1;
+  for (uint32_t a = 0; a <= shape->n_actions; a++) {
+    start[a] = a;
+    item[a] = shape->n_slots + n;
+  }
+  shape->n_groups++;
+  shape->group_start = group_start;
+  shape->group = group;
+  shape->reads = (struct ts_rows){start, item};
+}
+
+/* The model's own analyses do not know which events change a shown value, or what the values
+ * depend on. So any may move the monitor, and no two are independent. */
 static void make_all_dependent(struct ts_shape *shape, uint32_t first_slot,
                                struct arena *arena) {
-  shape->reads = with_monitor(shape->reads, shape->n_actions, first_slot, arena);
+  read_everything(shape, arena);
   shape->writes = with_monitor(shape->writes, shape->n_actions, first_slot, arena);
   shape->words = (struct ts_rows){0};
   shape->control = NULL;

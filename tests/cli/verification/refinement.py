@@ -268,6 +268,14 @@ def check_each_engine_and_store(t):
             t.check("hwqueue.pml", "--refines", "queue.pml", *words, *bug, status=status)
 
 
+def check_the_self_checks(t):
+    copy_cases(t)
+    for words in ["journal.pml", "--refines", "ledger.pml"], ["seqlock.pml", "--refines", "pair.pml"]:
+        t.check(*words, "--self-check")
+        for what in "independence", "merge", "dead", "slice", "join", "por", "symmetry":
+            t.check(*words, "--check", what)
+
+
 def check_sizes_expectations_and_tests(t):
     copy_cases(t)
     words = ["check", "twophase.pml", "--refines", "commit.pml"]
