@@ -3,9 +3,9 @@
 
     generated.py --cairn BUILD/cairn [--count N] [--first SEED] [--ways N] [--show]
 
-The unreduced search must have the oracle's verdict and states. Each pair is also checked in some of the WAYS, which take
-turns, without the audit. The observations of each counterexample must be the model's, the specification must allow all but
-the last, and the trail must replay.
+The unreduced search must have the oracle's verdict and states. Each pair is also checked in some of the WAYS, which
+take turns, without the audit. The observations of each counterexample must be the model's, the specification must
+allow all but the last, and the trail must replay.
 """
 import argparse
 import collections

@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
-"""--refines: the pairs of tests/refinement/cases, the reports, the limits, and each method on a pair that it could get wrong."""
+"""--refines: the known pairs, the reports, the limits, and each method on a pair that it could get wrong."""
 
 import csv
 import itertools
 import json
+import re
 import shutil
 import sys
 from pathlib import Path
@@ -13,6 +14,7 @@ from harness import large, main
 MANY_STATES = 50000
 ALONE = ["--claim", "refinement"]
 REDUCED = [*ALONE, "--reduce", "auto", "--no-audit"]
+COVERED = [*ALONE, "--reduce", "dead", "--no-audit"]
 
 
 def copy_cases(t):
@@ -76,13 +78,16 @@ def check_a_counterexample_explains_itself(t):
     replayed = json.loads(t.run("trail", "abp.pml", answer["trail"], "--json", "-", status=None).stdout)
     assert observed(replayed) == observed(answer)
     for more in [], ["--table", "data"]:
-        assert f"observation 1: {observed(answer)[0]}" in t.run("trail", "abp.pml", answer["trail"], *more, status=None).stdout
+        shown = t.run("trail", "abp.pml", answer["trail"], *more).stdout
+        assert f"observation 1: {observed(answer)[0]}" in shown
 
 
 def check_a_trail_keeps_its_patterns(t):
     model = once('printf("noise\\n"); printf("7 send 1\\n"); printf("8 send 2\\n")')
-    answer = pair(t, model, once('printf("send 1\\n"); printf("send 3\\n")'), "--only", "send", "--ignore", "^[0-9]", status=1)
-    assert observed(json.loads(t.run("trail", "m.pml", "--json", "-").stdout)) == observed(answer) == ["send 1", "send 2"]
+    specification = once('printf("send 1\\n"); printf("send 3\\n")')
+    answer = pair(t, model, specification, "--only", "send", "--ignore", "^[0-9]", status=1)
+    replayed = json.loads(t.run("trail", "m.pml", "--json", "-").stdout)
+    assert observed(replayed) == observed(answer) == ["send 1", "send 2"]
     t.error("sim", "m.pml", "--from", "m.trail", says="--refines")
 
 
@@ -113,7 +118,8 @@ def check_the_obstacles_of_the_specification(t):
 
 def check_only_changed_values_are_listed(t):
     answer = pair(t, once("a[1] = 1; a[0] = 2", "byte a[2];"), once("a[1] = 1; a[0] = 1", "show byte a[2];"), status=1)
-    assert observed(answer) == ["a[0] = 0, a[1] = 0", "a[1] = 1", "a[0] = 2"] and answer["error"]["instead"] == ["a[0] = 1"]
+    assert observed(answer) == ["a[0] = 0, a[1] = 0", "a[1] = 1", "a[0] = 2"]
+    assert answer["error"]["instead"] == ["a[0] = 1"]
 
 
 def check_lines_end_with_their_step(t):
@@ -138,11 +144,13 @@ def check_an_mtype_is_compared_by_name(t):
 def check_passes_that_mean_little(t):
     both = looping(':: printf("a\\n") :: printf("b\\n")')
     findings = pair(t, once('printf("a\\n")'), both)["vacuity"]["findings"]
-    assert [(f["kind"], f["file"]) for f in findings] == [("unmatched", "s.pml")] and '"b' in findings[0]["message"], findings
+    assert [(f["kind"], f["file"]) for f in findings] == [("unmatched", "s.pml")], findings
+    assert '"b' in findings[0]["message"], findings
     t.run("check", "m.pml", "--refines", "s.pml", "--fail-vacuous", status=1)
     assert pair(t, both, both)["vacuity"]["findings"] == []
     assert pair(t, once("x = 1", "bit x;"), once("x = 0; x = 1", "show bit x;"))["vacuity"]["findings"] == []
-    assert len(pair(t, once("x = 1", "bit x;"), looping(":: x = 0\n:: x = 1", "show bit x;"))["vacuity"]["findings"]) == 1
+    switching = looping(":: x = 0\n:: x = 1", "show bit x;")
+    assert len(pair(t, once("x = 1", "bit x;"), switching)["vacuity"]["findings"]) == 1
     assert "nothing was compared" in pair(t, once("skip"), both, status=3)["reason"]
     answer = pair(t, once("x = 1; y = 1", "byte x, y;"), once("x = 1; y = 1; x = 2", "show byte x; byte y;"))
     assert answer["refinement"]["hidden"] == ["y"] and "x = 2" in answer["vacuity"]["findings"][0]["message"]
@@ -174,7 +182,8 @@ def check_other_properties_stay_separate(t):
 def check_a_limit_of_the_specification_is_no_rejection(t):
     endless = looping(':: n++ :: n < 0 -> printf("a\\n")', "int n;")
     assert "--max-states" in pair(t, once('printf("a\\n")'), endless, "--max-states", "1000", status=3)["reason"]
-    pair(t, looping(':: d_step { n < 9 -> n++; printf("%d\\n", n) }', "int n;"), looping(':: d_step { n++; printf("%d\\n", n) }', "int n;"))
+    counting = looping(':: d_step { n++; printf("%d\\n", n) }', "int n;")
+    pair(t, counting.replace("n++", "n < 9 -> n++"), counting)
 
 
 def check_the_stated_limits(t):
@@ -206,7 +215,8 @@ def check_steps_that_show_values_do_not_commute(t):
     model = "bit x, y; active proctype p() { x = 1 } active proctype q() { y = 1 }"
     for body in "x = 1; y = 1", "y = 1; x = 1":
         for reduction in "por:always", "edge-lean", "sleep:1":
-            pair(t, model, once(body, "show bit x, y;"), "--reduce", reduction, "--order", "dfs", "--no-audit", status=1)
+            words = ["--reduce", reduction, "--order", "dfs", "--no-audit"]
+            pair(t, model, once(body, "show bit x, y;"), *words, status=1)
 
 
 def check_symmetry_fixes_every_observation(t):
@@ -214,8 +224,9 @@ def check_symmetry_fixes_every_observation(t):
     words = [*ALONE, "--reduce", "symmetry", "--no-audit"]
     for last in range(3):
         t.check("speakers.pml", "--refines", "lopsided.pml", "-D", f"LAST={last}", *words, status=1)
-        turns = " ".join(f":: a[{i}] = 1" for i in range(3) if i != last)
-        later = f"if {turns} fi; end: do :: a[0] = 1 :: a[1] = 1 :: a[2] = 1 od"
+        turns = " ".join(f":: d_step {{ !a[{i}] -> a[{i}] = 1 }}" for i in range(3) if i != last)
+        anyone = ":: a[0] = 1 :: a[1] = 1 :: a[2] = 1"
+        later = f"if {anyone} fi; if {turns} fi; end: do {anyone} od"
         pair(t, once("a[_pid] = 1; end: false", "bit a[3];", 3), once(later, "show bit a[3];"), *words, status=1)
     counting = once('a[_pid] = 1; a[_pid] = 2; d_step { n++; printf("%d\\n", n) }; end: false', "byte a[4], n;", 4)
     for limit, status in (4, 0), (3, 1):
@@ -231,19 +242,21 @@ def check_covering_saves_states(t):
     assert t.check(*words)["states"]["stored"] < 0.8 * t.check(*words, "--order", "dfs")["states"]["stored"]
 
 
+def printing(body):
+    """Each lowercase letter that stands alone is printed."""
+    return once(re.sub(r"\b([a-z])\b", r'printf("\1\\n")', body))
+
+
 def check_covering_needs_a_subset(t):
-    model = once('if :: printf("a\\n") :: printf("b\\n") fi; printf("c\\n")')
-    for first, second in "ab", "ba":
-        specification = once(f'if :: printf("{first}\\n"); printf("c\\n") :: printf("{second}\\n"); printf("d\\n") fi')
-        pair(t, model, specification, *REDUCED, status=1)
-        larger = specification.replace(" fi", f' :: printf("{first}\\n"); printf("d\\n") fi')
-        pair(t, model, larger, *REDUCED, status=1)
+    model = printing("if :: if :: a :: b fi; c :: e; d fi")
+    for x, y in "ab", "ba":
+        pair(t, model, printing(f"if :: {x}; c :: if :: {y} :: e fi; d fi"), *COVERED, status=1)
 
 
 def check_covering_causes_no_vacuous_pass(t):
-    model = once('if :: printf("a\\n") :: printf("b\\n") fi; printf("c\\n")')
-    specification = once('if :: if :: printf("a\\n") :: printf("b\\n") fi; printf("c\\n") :: printf("b\\n"); printf("c\\n") fi')
-    assert pair(t, model, specification, *REDUCED)["vacuity"]["findings"] == []
+    for x in "ab":
+        specification = printing(f"if :: if :: a :: b fi; c :: {x}; c fi")
+        assert pair(t, printing("if :: a :: b fi; c"), specification, *COVERED)["vacuity"]["findings"] == []
 
 
 def check_a_set_is_no_clock(t):
@@ -286,7 +299,7 @@ def check_sizes_expectations_and_tests(t):
     assert "4 passed" in t.run("test", "twophase.pml", "hwqueue.pml").stdout
     assert "does not support --refines" in t.run("mutate", "twophase.pml", "-D", "N=1", status=1).stderr
     answer = pair(t, "#define N 2\n" + once('printf("a\\n")'), "#define N 3\n" + once('printf("a\\n")'))
-    assert [d["severity"] for d in answer["diagnostics"] if "N" in d["message"]][:1] == ["warning"], answer["diagnostics"]
+    assert [d["severity"] for d in answer["diagnostics"] if "N is" in d["message"]] == ["warning"]
 
 
 if __name__ == "__main__":
