@@ -73,7 +73,8 @@ enum search_inclusion { SEARCH_SET_INCLUDED, SEARCH_SET_LARGER, SEARCH_SET_OTHER
 
 /* For search/reduce/covering.h. */
 struct search_covering {
-  enum search_inclusion (*compare)(void *context, uint32_t first, uint32_t second); /* NULL: off */
+  enum search_inclusion (*compare)(void *context, uint32_t first,
+                                   uint32_t second); /* NULL: off */
   void *context;
   uint32_t slot; /* that holds the number of a set */
 };

@@ -11,9 +11,9 @@ static const struct {
   const char *title, *names;
 } groups[] = {
     {"Common options", ""},
-    {"Properties",
-     " claim-file no-deadlock no-assertions unfair keep-going fail-fast expect max-errors "
-     "fail-vacuous vary-all values only ignore "},
+    {"Properties", " refines claim-file no-deadlock no-assertions unfair keep-going fail-fast "
+                   "expect max-errors "
+                   "fail-vacuous vary-all values only ignore "},
     {"Output",
      " details trail all-trails junit stats profile warn diagnostics force color help "},
     {"Limits and long runs",

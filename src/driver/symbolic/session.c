@@ -240,8 +240,7 @@ static bool is_answerable(const struct job_tasks *tasks, uint32_t task) {
 }
 
 bool session_may_answer(const struct job_tasks *tasks, uint32_t task) {
-  return plan_is_refinement(tasks->plan, &tasks->plan->task[task]) ==
-             tasks->sets_refine &&
+  return plan_is_refinement(tasks->plan, &tasks->plan->task[task]) == tasks->sets_refine &&
          is_answerable(tasks, task);
 }
 
