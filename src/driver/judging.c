@@ -80,7 +80,7 @@ static struct attempt *summarise(struct driver *d) {
   d->outcome->implies_labels = d->plan.config->properties.implies_labels &&
                                (d->loaded.language->supports & LANGUAGE_SPIN);
   if (d->loaded.refinement != NULL)
-    d->outcome->refinement = refinement_report(d->loaded.refinement);
+    d->outcome->refinement = refinement_report(d->loaded.refinement, proof_of_safety(d));
   d->result.property = d->summary.answer;
   d->result.n_properties = d->summary.n_answers;
   d->result.passes_within_bound = passes_within_bound(d);

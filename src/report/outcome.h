@@ -194,6 +194,7 @@ struct outcome_refinement {
   const char *const *hidden;                 /* globals of both files that it does not show */
   const struct ts_statement *const *dropped; /* prints of either file whose lines never count */
   uint32_t n_shown, n_hidden, n_dropped;
+  const struct outcome *safety; /* its proof, which knows the unreached statements; or NULL */
 };
 
 struct outcome_cpu;

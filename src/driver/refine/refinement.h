@@ -39,7 +39,8 @@ const char *refinement_doubt(const struct loaded *);
 [[nodiscard]] bool refinement_audit(const struct loaded *);
 
 /* What was observed. The result lives in the model's arena. */
-const struct outcome_refinement *refinement_report(struct refinement *);
+const struct outcome_refinement *refinement_report(struct refinement *,
+                                                   const struct outcome *safety);
 
 struct refinement_omissions {
   struct refinement_omission {

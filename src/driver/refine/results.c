@@ -133,7 +133,8 @@ static void add_dropped(struct refinement *r, const struct observed_file *file,
   add_places(arena, notes, is_dropped, has_counted, list);
 }
 
-const struct outcome_refinement *refinement_report(struct refinement *r) {
+const struct outcome_refinement *refinement_report(struct refinement *r,
+                                                   const struct outcome *safety) {
   struct arena *arena = r->model.loaded->arena;
   struct outcome_refinement *report = ARENA_NEW(arena, struct outcome_refinement);
   const char **shown = ARENA_ARRAY(arena, r->shown.n + 1, const char *);
@@ -151,7 +152,8 @@ const struct outcome_refinement *refinement_report(struct refinement *r) {
                                         .dropped = dropped.at,
                                         .n_shown = r->shown.n,
                                         .n_hidden = r->hidden.n,
-                                        .n_dropped = dropped.n};
+                                        .n_dropped = dropped.n,
+                                        .safety = safety};
   return report;
 }
 

@@ -47,6 +47,11 @@ bool unreached_is_known(const struct outcome *run) {
           (run->counted_all && run->shape->product_of == NULL));
 }
 
+const struct outcome *unreached_source(const struct outcome *run) {
+  const struct outcome_refinement *r = run->refinement;
+  return r != NULL && r->safety != NULL && run->verdict == OUTCOME_VERIFIED ? r->safety : run;
+}
+
 enum location_state {
   NOT_REACHED,
   REACHED,
@@ -203,6 +208,7 @@ static void write_list(struct json *json, const struct outcome *run, const char 
 }
 
 void unreached_write(struct json *json, const struct outcome *run) {
+  run = unreached_source(run);
   write_list(json, run, "unreached", UNREACHED);
   write_list(json, run, "never_possible", UNREACHED_NEVER_POSSIBLE);
   json_put_bool(json, "unreached_incomplete",

@@ -17,6 +17,8 @@ int unreached_compare(const struct ts_statement *, const struct ts_statement *);
 
 /* True after a complete, exact search of the whole system. */
 bool unreached_is_known(const struct outcome *);
+/* The outcome that a report takes the statements from. */
+const struct outcome *unreached_source(const struct outcome *);
 
 /* A statement as a line of a list, and as an element of an array in a struct json. */
 void unreached_print_statement(const struct ts_statement *, FILE *);

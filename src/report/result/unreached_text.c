@@ -138,6 +138,7 @@ static bool print_list(const struct outcome *run, enum unreached_kind kind,
 
 bool outcome_print_unreached(const struct outcome *run, enum outcome_unreached form,
                              FILE *out) {
+  run = unreached_source(run);
   if (!unreached_is_known(run))
     return false;
   const bool has_unreached = print_list(run, UNREACHED, form, out);

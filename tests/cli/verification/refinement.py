@@ -95,6 +95,8 @@ def check_the_report_describes_the_search_for_refinement(t):
     copy_cases(t)
     answer = t.check("speakers.pml", "--refines", "lopsided.pml", "-D", "LAST=3", "--reduce", "symmetry")
     assert not answer["symmetry"]["applied"] and answer["states"]["stored"] == 27, answer["symmetry"]
+    answer = pair(t, once('printf("a\\n"); end: x; x = 2', "byte x;"), once('printf("a\\n")'))
+    assert "x = 2" in [s["text"] for s in answer["unreached"]], answer["unreached"]
 
 
 @large
