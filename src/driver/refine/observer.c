@@ -149,20 +149,21 @@ static void answer_and_remember(void *call) {
   answers_add(&o->answers, o->refinement->arena, c->question, c->answer);
 }
 
+static struct answers_answer new_answer(struct observer *o, const struct answers_question *q) {
+  struct call call = {o, q, {{q->state[0], q->state[1]}, false}};
+  observer_guard(o->refinement, answer_and_remember, &call); /* the cache may be full */
+  return call.answer;
+}
+
 static int32_t read_print(void *observer, int32_t state[2], uint32_t statement,
                           const int32_t *argument, uint32_t n, uint32_t unknown) {
   struct observer *o = observer;
   const struct answers_question q = {{state[0], state[1]}, statement, unknown, n, argument};
-  const struct answers_answer *answer = answers_find(&o->answers, &q);
-  struct call call;
-  if (answer == NULL) {
-    call = (struct call){o, &q, {{state[0], state[1]}, false}};
-    observer_guard(o->refinement, answer_and_remember, &call); /* the cache may be full */
-    answer = &call.answer;
-  }
-  state[0] = answer->state[0];
-  state[1] = answer->state[1];
-  return answer->is_accepted;
+  const struct answers_answer *known = answers_find(&o->answers, &q);
+  const struct answers_answer answer = known != NULL ? *known : new_answer(o, &q);
+  state[0] = answer.state[0];
+  state[1] = answer.state[1];
+  return answer.is_accepted;
 }
 
 /* ---- the hooks of the loader ---- */
