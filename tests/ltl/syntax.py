@@ -61,20 +61,25 @@ MODEL = """bit a, b, c;
 byte x, y;
 active proctype P() { do :: a = 1 - a :: b = 1 - b :: c = 1 - c :: x = 1 - x :: y = 2 - y od }
 """
+NEEDS_PARENTHESES = "refused, since it may be meant as [] (p -> q)", None, None
 
 
 def figures(cairn, folder, text, *words):
     (folder / "m.pml").write_text(MODEL + text)
     done = subprocess.run([cairn, "check", "m.pml", "--claim", "f" if text else "none", "--keep-going", "--compiler", "tcc", "--json",
                            "-", *words], cwd=folder, capture_output=True, text=True)
+    if done.returncode == 2 and "binds more tightly" in done.stderr:
+        return NEEDS_PARENTHESES
     answer = json.loads(done.stdout) if done.stdout.startswith("{") else {}
     return answer.get("verdict", done.stderr), answer.get("states", {}).get("stored"), answer.get("events")
 
 
-def differs_inside(cairn, folder, formula):
+def differs_inside(cairn, folder, formula, grouped):
     """What differs between the formula in a model and on the command line; None: nothing."""
     inside = figures(cairn, folder, "ltl f { %s }" % formula)
     outside = figures(cairn, folder, "", "--ltl", formula)
+    if inside == outside == NEEDS_PARENTHESES and formula != grouped:
+        return differs_inside(cairn, folder, grouped, grouped)
     return None if inside == outside and inside[1] else "%s inside of a model, and %s outside" % (inside, outside)
 
 
@@ -99,7 +104,7 @@ def main():
             if automaton(options.cairn, formula) != automaton(options.cairn, grouped):
                 print(f"{formula}\n  is {grouped}\n  for Spin, and something else here")
                 failed += 1
-            differs = differs_inside(options.cairn, Path(name), formula)
+            differs = differs_inside(options.cairn, Path(name), formula, grouped)
             if differs is not None:
                 print(f"{formula}\n  {differs}")
                 failed += 1

@@ -141,7 +141,7 @@ def compare_random(args, seed):
         path = os.path.join(folder, "m.pml")
         with open(path, "w", encoding="ascii") as f:
             f.write(random_model.Model(seed).text())
-        return compare(args, path, str(seed), seed)
+        return compare(args, path + "\n--property\nsafety", str(seed), seed)
 
 
 def compare_shared(args, row):
