@@ -672,7 +672,6 @@ static bool differ(struct head *a, struct head *b, enum search_error_kind kind_o
     is_edited |= strncmp(one, other, strlen("model 0123456789abcdef")) != 0;
   }
 }
-// NOLINTEND(clang-analyzer-unix.Malloc)
 
 static bool is_other(const char *path, const struct trailfile *trail, same_model *is_same) {
   struct head existing = {.file = fopen(path, "r")}, own = {0};
@@ -697,6 +696,7 @@ static bool is_other(const char *path, const struct trailfile *trail, same_model
   free(text);
   return other;
 }
+// NOLINTEND(clang-analyzer-unix.Malloc)
 
 bool trailfile_is_other(const char *path, const struct trailfile *trail) {
   return is_other(path, trail, is_same_model);

@@ -236,7 +236,7 @@ static void check_premise(struct promela_lower *l, const struct promela_expr *im
       (e->a != NULL && is_same_span(e->span, e->a->span) &&
        !is_same_span(e->span, implication->b->span)))
     return;
-  if (e->b != NULL && promela_is_temporal(e)) {
+  if (e->a != NULL && e->b != NULL && promela_is_temporal(e)) {
     if (e->kind != PROMELA_IMPLIES)
       check_premise(l, implication, e->a);
     check_premise(l, implication, e->b);
