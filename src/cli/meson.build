@@ -35,7 +35,7 @@ cli_lib = static_library('cli', installed_only, topics, files(
   'check/sizes.c', 'check/test_comments.c',
   'common/expand.c', 'common/option_file.c', 'common/supervisor.c',
   'help/combinations.c', 'help/completion.c', 'help/groups.c', 'help/help.c', 'help/man_page.c', 'help/manual.c',
-  'info/info.c',
+  'info/info.c', 'info/symmetry_info.c',
   'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',
   'trail/columns.c', 'trail/expression.c',
   'trail/display.c', 'trail/follow.c', 'trail/follow_print.c', 'trail/open_trail.c', 'trail/trail.c',

@@ -70,8 +70,9 @@ struct ir_model {
   unsigned checked; /* enum ts_reduction: not applied, but the self-check tests their facts */
   unsigned applied; /* enum ts_reduction: those that changed this model */
   enum ts_merging merging;
-  bool removes_ended;   /* the youngest process is removed at once if it is at its end */
-  bool is_distributed;  /* other ranks analyse it too, and must reach the same results */
+  enum ir_renamed renamed; /* what a symmetry may rename */
+  bool removes_ended;      /* the youngest process is removed at once if it is at its end */
+  bool is_distributed;     /* other ranks analyse it too, and must reach the same results */
   bool shares_searches; /* formulas `[] p` may be checked in the search for another property */
   bool merges_unfairly; /* something was merged that TS_MERGE_FAIR would not merge */
   bool merges_selects;  /* the loop of a `select` was merged */

@@ -37,7 +37,9 @@ struct legacy {
    * sequence, and the automatic reductions are merge, dead, and por without fairness or never
    * claims. */
   bool is_basic;
-  bool lacks_symmetry;     /* as up to checkpoint format 21 */
+  /* Checkpoints up to format 21 have no symmetry. Those up to release 2.0.0 rename processes
+   * but no data, goals of fairness or states of a claim, and swap only neighbours. */
+  enum ir_renamed { IR_RENAMES_ALL, IR_RENAMES_PROCESSES, IR_RENAMES_NOTHING } renamed;
   bool keeps_bfs;          /* the plan searches bit stores breadth-first */
   bool keeps_slots;        /* large templates keep the process slots that they cannot reach */
   bool keeps_selects;      /* the loop of a `select` is not merged */

@@ -142,6 +142,12 @@ static inline struct ir_operation ir_edge_operation(const struct ir_edge *e) {
                                .value = e->value};
 }
 
+/* True of an arrival under weak memory, and of the implicit steps that may follow one in its
+ * event. Fairness does not apply to them. */
+static inline bool ir_is_of_memory(const struct ir_edge *e) {
+  return e->is_arrival || (e->is_added && e->role == TS_IMPLICIT);
+}
+
 /* A statement to which no control path leads, for reports. */
 struct ir_unreachable {
   struct span span;

@@ -234,7 +234,7 @@ static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *
   const struct ir_actions *actions = ir_actions(model, why);
   assert(ir_is_well_formed(model, shape, actions, "listing the actions"));
   if (actions != NULL && (wanted & REDUCE_SYMMETRY)) {
-    ir_find_symmetry(model, shape, symmetry_obstacle(options));
+    ir_find_symmetry(model, actions, shape, symmetry_obstacle(options));
     assert(ir_is_well_formed(model, shape, actions, "the search for symmetry"));
   }
   model->applied |= (model->n_merged > 0 ? REDUCE_MERGE : 0u) |
@@ -243,22 +243,6 @@ static const struct ir_actions *reduce(struct ir_model *model, struct ts_shape *
   if ((wanted & REDUCE_JOIN) && native_may_join(model))
     model->applied |= REDUCE_JOIN;
   return actions;
-}
-
-/* Embedded C rules out the other reductions, and is itself the obstacle to this one. */
-const struct ts_shape *native_find_symmetry(struct ir_model *model) {
-  enum { RUN_SLOTS = 40 /* a search that lacks process slots restarts with more */ };
-  const char *why = NULL;
-  model->wanted_slots = model->n_active + RUN_SLOTS;
-  struct ts_shape *shape = ir_layout(model, &why);
-  if (shape == NULL)
-    return NULL;
-  model->reductions = REDUCE_SYMMETRY;
-  if (!ir_excludes(model, REDUCE_DEAD))
-    model->reductions |= REDUCE_MERGE | REDUCE_DEAD | REDUCE_SLICE | REDUCE_CALLS;
-  model->shares_searches = true;
-  ir_add_exclusive_checks(model);
-  return reduce(model, shape, &(struct native_options){0}, &why) == NULL ? NULL : shape;
 }
 
 /* Adds the assumptions of the reduction that --check tests, and those about removals. */

@@ -79,11 +79,6 @@ void native_stats(const struct native *, struct native_stats *);
 bool native_prepare(struct ir_model *, const struct native_options *, struct budget *,
                     struct native_failure *);
 
-/* Applies the reductions of the automatic plan without compiling, for `cairn info`. Returns a
- * shape of which only `symmetry` and the claims are complete, or NULL if the model is too
- * large. */
-const struct ts_shape *native_find_symmetry(struct ir_model *);
-
 /* True if the code of this model, which is laid out, has a place where paths through an atomic
  * sequence can be joined. */
 bool native_may_join(const struct ir_model *);

@@ -21,6 +21,7 @@
 #include "ts/claim.h"
 #include "ts/fairness.h"
 #include "ts/hash.h"
+#include "ts/symmetry.h"
 
 /* The most rows that are put into the store in one range. */
 #define SEARCH_MAX_ROWS 4096u
@@ -239,6 +240,12 @@ static inline bool search_assumes_fairness(const struct search *s) {
 /* True if a cycle with all marks may still be excluded, by fairness or by a premise. */
 static inline bool search_needs_fair_cycle(const struct search *s) {
   return search_assumes_fairness(s) || search_n_pairs(s) > 0;
+}
+
+/* True if a goal of a fair cycle may have another name in each representative. */
+static inline bool search_renames_goals(const struct search *s) {
+  return s->shape->product_of != NULL && s->shape->product_of->has_cycles &&
+         symmetry_moves_goals(s->shape->renamings, s->options->fairness != SEARCH_UNFAIR);
 }
 
 /* As store_deferral.pending(); 0 for other stores. */

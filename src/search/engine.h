@@ -28,6 +28,7 @@ enum engine_needs {
   ENGINE_GETS = 8,      /* the store must be able to return states */
   ENGINE_ONE_MARK = 32, /* supports only one acceptance mark */
   ENGINE_FAIR = 64,     /* supports fairness, and the pairs of a claim */
+  ENGINE_RENAMES = 512, /* does so even if a symmetry moves their goals */
   ENGINE_BITS = 256,    /* the store must keep bits */
   ENGINE_AFTER = 128    /* works after the states were visited, in the order of their numbers */
 };

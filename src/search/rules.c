@@ -155,12 +155,6 @@ static bool renames(const struct rules_case *c) {
   return (c->asked & RULES_SYMMETRY) != 0;
 }
 
-/* Exempt processes may be renamed. Whether the group moves others is known only later. */
-static bool renames_under_fairness(const struct rules_case *c) {
-  return renames(c) && looks_for_cycles(c) && c->search->fairness != SEARCH_UNFAIR &&
-         !(c->asked & RULES_EXEMPT);
-}
-
 /* These methods remember actions, compute predecessors, or expect a measure to change little
  * from a state to its successor. */
 static bool renames_related_states(const struct rules_case *c) {
@@ -652,11 +646,6 @@ const struct rule rules[] = {
      "leave out one of them", "--ltl []<>x==0 --fairness strong --reduce por",
      "--ltl []<>x==0 --fairness weak --reduce por", false},
 
-    {"symmetry, fairness", renames_under_fairness,
-     "--fairness must know which processes move in a cycle, and --reduce symmetry renames them",
-     "use --reduce auto, or leave out --fairness",
-     "--ltl []<>x==0 --fairness weak --reduce symmetry", "--ltl []<>x==0 --reduce symmetry",
-     false},
     {"symmetry, methods", renames_related_states,
      "--reduce symmetry renames each successor, but edge-lean, tnf, sleep, predecessors, "
      "--progress and --order best need the real one",

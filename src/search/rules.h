@@ -49,7 +49,6 @@ enum rules_asked {
   RULES_BASIC = 16777216,        /* `auto` must not reduce under weak fairness */
   RULES_SYMMETRY = 33554432,     /* symmetry reduction is asked for by name */
   RULES_CHECKS_SYMMETRY = 67108864, /* --check symmetry is the only self-check */
-  RULES_EXEMPT = 134217728,         /* some processes are exempt from fairness */
   RULES_STATED = 268435456          /* the claim has premises, or assumes stated fairness */
 };
 

@@ -130,6 +130,8 @@ bool search_open_parts(struct search *s) {
   }
   assert((search_n_pairs(s) == 0 && ts_assumed_fairness(s->shape) == NULL) ||
          !(engine->needs & ENGINE_CYCLES) || (engine->needs & ENGINE_FAIR));
+  assert(!(engine->needs & ENGINE_CYCLES) || (engine->needs & ENGINE_RENAMES) ||
+         !search_renames_goals(s));
   if (engine->open != NULL && !engine->open(w))
     return false;
   if ((engine->needs & ENGINE_ORDER) && !worker_open_order(w, false))

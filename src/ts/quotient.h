@@ -19,8 +19,7 @@ bool quotient_complete_reached(const struct ts *quotient, uint8_t *reached);
  */
 bool quotient_is_exact(const struct ts *model, const struct ts_group *, struct budget *);
 
-/* Replaces the successors from row `first` on by their representatives, as a quotient does
- * unless the batch `keeps_names`. */
-void quotient_rename(const struct ts_group *, struct ts_batch *, uint32_t first);
+/* Finding a representative takes about as long as this many iterations of a loop. */
+enum { QUOTIENT_EFFORT = 16 };
 
 #endif

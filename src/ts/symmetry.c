@@ -10,6 +10,7 @@
  */
 #include "ts/symmetry.h"
 
+#include <assert.h>
 #include <string.h>
 
 static inline int32_t read_place(struct ts_place place, const uint8_t *state) {
@@ -45,6 +46,26 @@ double symmetry_order(const struct ts_group *g) {
     for (uint32_t k = g->class[i].is_ring ? g->class[i].n : 2; k <= g->class[i].n; k++)
       order *= k;
   return order;
+}
+
+uint32_t symmetry_first_state(const struct ts_group *g, const struct claim *claim) {
+  if (g == NULL || !g->parts.move_state)
+    return TS_NONE;
+  uint32_t i = 0;
+  while (i + 1 < TS_AUTOMATA && g->parts.automaton[i].first != claim->first)
+    i++;
+  assert(g->parts.automaton[i].first == claim->first);
+  return g->parts.automaton[i].first_state;
+}
+
+bool symmetry_moves_goals(const struct ts_group *g, bool is_fair_to_processes) {
+  return g != NULL && (g->parts.move_pair || g->parts.move_condition ||
+                       (is_fair_to_processes && g->parts.move_fair_process));
+}
+
+void symmetry_identity(const struct ts_group *g, uint8_t *who) {
+  for (uint32_t i = 0; i < g->n_members; i++)
+    who[i] = (uint8_t)i;
 }
 
 /* ---- renaming ---- */
@@ -137,7 +158,7 @@ struct link {
 struct keys {
   uint32_t of[TS_MAX_MEMBERS];
   uint32_t n_links;
-  struct link link[TS_MAX_FEATURES];
+  struct link link[TS_MAX_FEATURES + 1]; /* and one for the state of a claim */
 };
 
 static inline uint32_t mix(uint32_t a, uint32_t b) {
@@ -249,31 +270,66 @@ static void break_ties(const struct ts_group *g, struct keys *keys) {
 
 /* ---- sorting ---- */
 
-/* A state that is being renamed. `key` and `who` are by member; `who` may be NULL. */
+/* A state and some parts that are being renamed. `key` and `who` are by member. `state` and
+ * `who` may be NULL. */
 struct sorting {
   uint8_t *state;
   uint32_t length;
+  uint32_t *part, n_parts;
   uint32_t *key;
   uint8_t *who;
   uint64_t changed;
 };
 
+static void apply(const struct ts_renaming *r, struct sorting *s) {
+  if (s->state != NULL)
+    symmetry_rename(r, s->state, s->length);
+  for (uint32_t i = 0; i < s->n_parts; i++)
+    s->part[i] = r->part[s->part[i]];
+  s->changed |= r->changed;
+}
+
+/* Applies a renaming that swaps members i and k. */
+static void swap_members(const struct ts_renaming *r, uint32_t i, uint32_t k,
+                         struct sorting *s) {
+  const uint32_t key = s->key[i];
+  s->key[i] = s->key[k];
+  s->key[k] = key;
+  apply(r, s);
+  if (s->who != NULL) {
+    const uint8_t who = s->who[i];
+    s->who[i] = s->who[k];
+    s->who[k] = who;
+  }
+}
+
 /* Insertion sort, since a successor of a sorted state is almost sorted. */
-static void sort_class(const struct ts_class *c, struct sorting *s) {
-  uint32_t *key = s->key + c->first;
+static void sort_by_neighbours(const struct ts_class *c, struct sorting *s) {
+  const uint32_t *key = s->key + c->first;
   for (uint32_t i = 1; i < c->n; i++)
-    for (uint32_t k = i; k > 0 && key[k - 1] > key[k]; k--) {
-      const uint32_t own = key[k];
-      key[k] = key[k - 1];
-      key[k - 1] = own;
-      symmetry_rename(&c->renaming[k - 1], s->state, s->length);
-      s->changed |= c->renaming[k - 1].changed;
-      if (s->who != NULL) {
-        const uint8_t who = s->who[c->first + k];
-        s->who[c->first + k] = s->who[c->first + k - 1];
-        s->who[c->first + k - 1] = who;
-      }
-    }
+    for (uint32_t k = i; k > 0 && key[k - 1] > key[k]; k--)
+      swap_members(&c->renaming[k - 1], c->first + k - 1, c->first + k, s);
+}
+
+/* Sorts the keys alone first. Each swap then brings a member to a place for its key, and leaves
+ * those alone that are at one. */
+static void sort_by_swaps(const struct ts_class *c, struct sorting *s) {
+  const uint32_t *key = s->key + c->first;
+  uint32_t sorted[TS_MAX_MEMBERS];
+  for (uint32_t i = 0; i < c->n; i++) {
+    uint32_t k = i;
+    for (; k > 0 && sorted[k - 1] > key[i]; k--)
+      sorted[k] = sorted[k - 1];
+    sorted[k] = key[i];
+  }
+  for (uint32_t i = 0; i + 1 < c->n; i++) {
+    if (key[i] == sorted[i])
+      continue;
+    uint32_t k = i + 1;
+    while (k + 1 < c->n && (key[k] != sorted[i] || key[k] == sorted[k]))
+      k++;
+    swap_members(&c->swap[symmetry_swap(i, k)], c->first + i, c->first + k, s);
+  }
 }
 
 /* Compares the keys of a ring as they are read from two starting points. */
@@ -321,11 +377,11 @@ static void rotate_class(const struct ts_class *c, struct sorting *s) {
     is_tied = order == 0 || (order > 0 && is_tied);
     best = order < 0 ? start : best;
   }
+  assert(!is_tied || s->state != NULL);
   best = is_tied ? least_rotation(c, s, best) : best;
   if (best == 0)
     return;
-  symmetry_rename(&c->renaming[c->n - best - 1], s->state, s->length);
-  s->changed |= c->renaming[c->n - best - 1].changed;
+  apply(&c->renaming[c->n - best - 1], s);
   if (s->who != NULL) {
     uint8_t old[TS_MAX_MEMBERS];
     memcpy(old, s->who + c->first, c->n);
@@ -338,27 +394,44 @@ static uint64_t sort_all(const struct ts_group *g, struct sorting *s) {
   for (const struct ts_class *c = g->class; c < g->class + g->n_classes; c++)
     if (c->is_ring)
       rotate_class(c, s);
+    else if (c->swap != NULL)
+      sort_by_swaps(c, s);
     else
-      sort_class(c, s);
+      sort_by_neighbours(c, s);
   return s->changed;
 }
 
 uint64_t symmetry_represent(const struct ts_group *g, uint8_t *state, uint32_t length,
-                            uint8_t *who) {
+                            uint32_t *claim_state, uint8_t *who) {
   struct keys keys;
   if (!symmetry_applies(g, state))
     return 0;
   compute_keys(g, state, &keys);
+  if (claim_state != NULL) {
+    const uint32_t *first = &g->parts.first_role[*claim_state - g->parts.first_state];
+    add_roles(g, (struct link){first[0], first[1] - first[0], 0}, &keys);
+  }
   if (keys.n_links > 0)
     break_ties(g, &keys);
-  return sort_all(g, &(struct sorting){state, length, keys.of, who, 0});
+  return sort_all(
+      g, &(struct sorting){state, length, claim_state, claim_state != NULL, keys.of, who, 0});
+}
+
+static void arrange(const struct ts_group *g, struct sorting s, const uint8_t *who) {
+  uint32_t key[TS_MAX_MEMBERS] = {0};
+  for (uint32_t i = 0; i < g->n_members; i++)
+    key[who[i]] = i;
+  s.key = key;
+  sort_all(g, &s);
 }
 
 void symmetry_arrange(const struct ts_group *g, uint8_t *state, uint32_t length,
                       const uint8_t *who) {
-  uint32_t key[TS_MAX_MEMBERS] = {0};
-  for (uint32_t i = 0; i < g->n_members; i++)
-    key[who[i]] = i;
   if (symmetry_applies(g, state))
-    sort_all(g, &(struct sorting){state, length, key, NULL, 0});
+    arrange(g, (struct sorting){.state = state, .length = length}, who);
+}
+
+void symmetry_arrange_parts(const struct ts_group *g, uint32_t *part, uint32_t n,
+                            const uint8_t *who) {
+  arrange(g, (struct sorting){.part = part, .n_parts = n}, who);
 }

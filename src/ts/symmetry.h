@@ -1,14 +1,15 @@
-/* symmetry.h - renamings of processes that a front end has proved to be symmetries, and the
- * choice of one representative among the renamings of a state.
+/* symmetry.h - renamings of processes and data that a front end has proved to be symmetries,
+ * and the choice of one representative among the renamings of a state.
  *
  * A renaming moves slots and changes the ids in them. It maps the events of a state to those of
- * the renamed state, with the same kinds of fault, and changes no property. The processes that
- * a group moves are its *members*, and a *class* lists members that can take each other's
- * place. See src/ir/PROOFS.md.
+ * the renamed state, with the same kinds of fault, and changes no property. The processes,
+ * variables or values that a group permutes are its *members*, and a *class* lists members that
+ * can take each other's place. See src/ir/PROOFS.md.
  */
 #ifndef CAIRN_TS_SYMMETRY_H
 #define CAIRN_TS_SYMMETRY_H
 
+#include "ts/claim.h"
 #include "ts/ts.h"
 
 enum {
@@ -62,7 +63,8 @@ struct ts_renaming {
   const struct ts_copy *copy;
   const struct ts_move *move;
   const struct ts_bag *bag;
-  uint64_t changed; /* as in struct ts_edge */
+  uint64_t changed;     /* as in struct ts_edge */
+  const uint32_t *part; /* the image of each part (struct ts_parts) */
 };
 
 /* Members are numbered across the classes of a group. A class has n - 1 renamings. In a ring,
@@ -71,6 +73,36 @@ struct ts_class {
   uint32_t first, n;
   bool is_ring;
   const struct ts_renaming *renaming;
+  /* NULL, or a renaming for each two members i < k, which swaps them: see symmetry_swap(). */
+  const struct ts_renaming *swap;
+  bool is_data;          /* the members are no processes */
+  const char *values_of; /* the variable or field whose values they are, or NULL */
+};
+
+static inline uint32_t symmetry_swap(uint32_t i, uint32_t k) {
+  return k * (k - 1) / 2 + i;
+}
+
+/* A claim, its stutter closure, and their generalised forms. */
+enum { TS_AUTOMATA = 4 };
+
+/* The *parts* are what a renaming permutes outside the model's state. They are numbered in this
+ * order: the processes, the conditions of stated fairness (ts/fairness.h), the pairs of the
+ * group's claim, and the states of its automata. Only the processes are always listed. Pairs
+ * and states that are not listed stay in place. */
+struct ts_parts {
+  uint32_t first_condition, first_pair, first_state, n;
+  struct {
+    const uint32_t *first; /* that of struct claim, which identifies the automaton */
+    uint32_t first_state;
+  } automaton[TS_AUTOMATA];
+  /* By state, from first_state on: its first role (struct ts_role). One more entry ends them.
+   */
+  const uint32_t *first_role;
+  /* An event takes and enables the images of the conditions that its preimage does, and is
+   * exempt from --fairness alike. Otherwise nothing is known about that. */
+  bool respect_fairness;
+  bool move_fair_process, move_condition, move_pair, move_state;
 };
 
 /* ---- the keys by which members are sorted ---- */
@@ -112,7 +144,7 @@ struct ts_obstacle {
 
 struct ts_replica { /* any process, whether or not it is a member */
   struct ts_place location;
-  uint32_t location_slot;
+  uint32_t location_slot, component;
   const uint8_t *is_covered; /* by location: renamings may apply; NULL if they always may */
   /* By step, in the order of ts/control.h: one of the steps to which renamings map it, the same
    * for all of them. Step k of process i is k * TS_MAX_MEMBERS + i. */
@@ -133,7 +165,7 @@ struct ts_group {
   const struct ts_class *class;
   uint32_t n_members;
   const char *const *name; /* by member */
-  bool has_fair_member;    /* one that is not exempt from fairness */
+  struct ts_parts parts;
   /* Renamings apply while `live` counts all processes, and each is at a covered location. */
   struct ts_place live;
   uint32_t n_processes;
@@ -183,13 +215,25 @@ int32_t symmetry_read(struct ts_place, const uint8_t *state);
 bool symmetry_applies(const struct ts_group *, const uint8_t *state);
 void symmetry_rename(const struct ts_renaming *, uint8_t *state, uint32_t length);
 /* Replaces a state by its representative, and returns the components that may have changed.
+ * `claim_state` is NULL, or the part that goes with the state in a product, and is renamed too.
  * `who` is NULL, or has an entry for each member, which moves as that member does. */
 uint64_t symmetry_represent(const struct ts_group *, uint8_t *state, uint32_t length,
-                            uint8_t *who);
+                            uint32_t *claim_state, uint8_t *who);
+/* Sets `who` to the identity. */
+void symmetry_identity(const struct ts_group *, uint8_t *who);
 /* Renames a state so that member who[i] comes to place i. `who` must be a result of
  * symmetry_represent(). */
 void symmetry_arrange(const struct ts_group *, uint8_t *state, uint32_t length,
                       const uint8_t *who);
+/* Replaces n parts by their images under that renaming. */
+void symmetry_arrange_parts(const struct ts_group *, uint32_t *part, uint32_t n,
+                            const uint8_t *who);
+/* The part that state 0 of the claim is, or TS_NONE if the group moves no state. The group may
+ * be NULL. */
+uint32_t symmetry_first_state(const struct ts_group *, const struct claim *);
+/* True if the group, which may be NULL, moves a goal of a fair cycle: a pair, a stated
+ * condition, or a process under --fairness. Only some searches can follow such goals. */
+bool symmetry_moves_goals(const struct ts_group *, bool is_fair_to_processes);
 /* The number of renamings in the group, including the identity. */
 double symmetry_order(const struct ts_group *);
 

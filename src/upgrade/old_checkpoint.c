@@ -33,6 +33,7 @@ static const struct record_field stage_fields[] = {
 static const struct record_field symmetry_fields[] = {
     FIELD("is_lacking", lacks_symmetry, 0),
     FIELD("hash", group, 8),
+    FIELD("renames_all", renames_all, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -56,7 +57,9 @@ static struct legacy switches_of(const struct checkpoint_stage *stage) {
   return (struct legacy){.unrevised = is_oldest ? IR_REVISION_1 : 0,
                          .is_verbatim = is_oldest,
                          .is_basic = stage->is_basic != 0,
-                         .lacks_symmetry = stage->lacks_symmetry != 0,
+                         .renamed = stage->lacks_symmetry ? IR_RENAMES_NOTHING
+                                    : stage->renames_all  ? IR_RENAMES_ALL
+                                                          : IR_RENAMES_PROCESSES,
                          .keeps_bfs = stage->plan == PLAN_BFS,
                          .keeps_slots = stage->keeps_slots != 0,
                          .keeps_selects = stage->reduces_less != 0,
@@ -101,7 +104,8 @@ void old_checkpoint_set_stage(struct checkpoint_stage *stage,
   stage->is_basic = old->is_basic;
   stage->reduces_less = old->keeps_selects;
   stage->keeps_slots = old->keeps_slots;
-  stage->lacks_symmetry = old->lacks_symmetry;
+  stage->lacks_symmetry = old->renamed == IR_RENAMES_NOTHING;
+  stage->renames_all = old->renamed == IR_RENAMES_ALL;
   stage->has_readings = true;
   stage->revisions = corrections_revisions() & ~(IR_REVISION_6 - 1u) & ~old->unrevised;
 }

@@ -22,7 +22,7 @@ struct checkpoint_stage {
   uint64_t premises; /* enum premises_use */
   uint64_t group;    /* identifies the saved search's symmetry group; 0 if it has none */
   /* For old_checkpoint.c alone: */
-  uint64_t is_basic, reduces_less, keeps_slots, lacks_symmetry;
+  uint64_t is_basic, reduces_less, keeps_slots, lacks_symmetry, renames_all;
   uint64_t has_readings, revisions; /* revision 5, and a mask of the later ones */
 };
 

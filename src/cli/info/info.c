@@ -8,6 +8,7 @@
 #include "cli/command.h"
 #include "cli/common/json_head.h"
 #include "cli/common/option_file.h"
+#include "cli/info/symmetry_info.h"
 
 #include "base/clean.h"
 #include "base/exit_status.h"
@@ -15,7 +16,6 @@
 #include "ir/backward/predecessors.h"
 #include "native/native.h"
 #include "report/format/json.h"
-#include "report/result/symmetry.h"
 #include "report/result/weak_memory.h"
 #include "report/trail/steps.h"
 #include "ts/ts.h"
@@ -39,11 +39,6 @@ struct backward_info {
   const char *why_not;    /* why predecessors cannot be computed, or NULL */
   struct undo *undo;      /* how each action is reversed; NULL if the model is not compiled */
   uint32_t n_compiled, n; /* actions handled by compiled code, and all actions */
-};
-
-struct symmetry_info {
-  struct loaded copy;           /* the model with the reductions of the plan */
-  const struct ts_shape *shape; /* the shape of `copy`; NULL if the model is not compiled */
 };
 
 struct facts {
@@ -218,72 +213,6 @@ static void backward_info_json_action(const struct backward_info *u, struct json
   if (mode.kind != UNDO_IMPOSSIBLE && mode.n_candidates < UINT64_MAX)
     json_put_unsigned(json, "states", mode.n_candidates);
   json_close_object(json);
-}
-
-/* ---- symmetry ---- */
-
-/* The part of `cairn info` that shows a model's symmetry.
- *
- * The reductions change the model, so they are applied to a copy, which is freed with the
- * original.
- */
-
-/* Analyses a parsed model. False after a failure, which is printed and recorded in the model.
- */
-static bool symmetry_info_analyse(struct symmetry_info *r, struct loaded *l) {
-  struct loaded *copy = &r->copy;
-  jmp_buf at;
-  if (!loaded_is_compiled(l))
-    return true;
-  if (!loaded_copy(copy, l, true))
-    return loaded_fail(l, copy->status, "%s", copy->why);
-  if (setjmp(at) != 0)
-    return loaded_exhausted(l);
-  arena_guard(copy->arena, &at);
-  if (l->language->finish != NULL)
-    l->language->finish(copy->model);
-  r->shape = native_find_symmetry(copy->model);
-  arena_guard(copy->arena, NULL);
-  return true;
-}
-
-static const struct ts_group *group_of(const struct symmetry_info *r, uint32_t task) {
-  return r->shape == NULL ? NULL : r->shape->symmetry->group[task];
-}
-
-static uint32_t n_claims(const struct symmetry_info *r) {
-  return r->shape == NULL ? 0 : r->shape->symmetry->n_groups - 1;
-}
-
-/* Prints the group of the safety search, and those of the claims that differ from it. */
-static void symmetry_info_print(const struct symmetry_info *r) {
-  const struct ts_group *safety = group_of(r, n_claims(r));
-  if (safety == NULL)
-    return;
-  fputs("symmetry    ", stdout);
-  symmetry_print(safety, stdout);
-  putchar('\n');
-  for (uint32_t i = 0; i < n_claims(r); i++) {
-    const struct ts_group *own = group_of(r, i);
-    if (own->hash == safety->hash)
-      continue;
-    printf("            for %s: ", r->shape->claim[i].description);
-    symmetry_print(own, stdout);
-    putchar('\n');
-  }
-}
-
-/* Writes the keys "symmetry" and "claim_symmetry". */
-static void symmetry_info_json(const struct symmetry_info *r, struct json *json) {
-  symmetry_write(group_of(r, n_claims(r)), json);
-  json_open_array(json, "claim_symmetry", false);
-  for (uint32_t i = 0; i < n_claims(r); i++) {
-    json_open_object(json, NULL, true);
-    json_put_string(json, "name", r->shape->claim[i].name);
-    symmetry_write(group_of(r, i), json);
-    json_close_object(json);
-  }
-  json_close_array(json);
 }
 
 /* ---- the model ---- */

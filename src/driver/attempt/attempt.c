@@ -14,6 +14,7 @@
 #include "base/guard.h"
 #include "base/sink.h"
 #include "report/result/symmetry.h"
+#include "search/engine.h"
 #include "search/frontier/frontier.h"
 #include "ts/describe/profile.h"
 #include "ts/memory.h"
@@ -64,6 +65,9 @@ bool attempt_open(struct attempt *a, const char **refusal) {
   struct loaded *l = a->variant->loaded;
   const struct claim *claim = plan_claim_for(a->plan, a->task, l, a->search.engine);
   a->system.ignores_fairness = a->drops_fairness;
+  /* A probe needs to notice a fair cycle as soon as it closes, which renaming prevents. */
+  a->system.renames_goals = a->stage != PLAN_PROBE && a->search.engine != NULL &&
+                            (a->search.engine->needs & ENGINE_RENAMES);
   *refusal = system_open(&a->system, l, a->uses_closure ? claim->closure : claim);
   if (*refusal != NULL)
     return false;
@@ -449,7 +453,9 @@ bool attempt_judge(struct attempt *a) {
     outcome->reason = judge_limit(l, outcome);
   if (outcome->reason == NULL)
     outcome->reason = judge_endless(l, outcome);
-  if (outcome->reason == NULL)
+  const bool renames_goals = symmetry_moves_goals(a->system.base->shape->renamings,
+                                                  a->search.fairness != SEARCH_UNFAIR);
+  if (outcome->reason == NULL && !renames_goals)
     outcome->reason = judge_fairness(l, a->system.base, outcome);
   system_judge(&a->system, plan->loaded, outcome);
   system_unwrap(&a->system);
@@ -463,6 +469,9 @@ bool attempt_judge(struct attempt *a) {
     outcome->reason = flaws_replay(l, &a->result);
   const bool has_error = a->result.verdict == SEARCH_VIOLATED && outcome->reason == NULL;
   const bool has_memory = !has_error || unreduce(a);
+  if (outcome->reason == NULL && renames_goals &&
+      a->is_unreduced) /* only a real run can tell */
+    outcome->reason = judge_fairness(l, a->system.base, outcome);
   if (l->observed && has_error && a->replay.variant != NULL)
     withdraw_cut_rejection(a, a->replay.variant->loaded);
   if (has_error && (a->result.is_replayed || a->result.error.trail.initial == TS_NONE))

@@ -2,8 +2,9 @@
  *
  * Two states advance together: the representative, and a real state of which it is a renaming.
  * For each event of the first, the second takes an event whose successor, renamed in the same
- * way, is the same. A cycle of representatives may end with the processes in each other's
- * places, and is then repeated until the real state recurs.
+ * way, is the same. In a lasso, it must also take and enable the same goals of fairness. A
+ * cycle of representatives may end with the processes in each other's places, and is then
+ * repeated until the real state recurs.
  *
  * If the model waits on _nr_pr for symmetric processes to end, they are removed from the state
  * (`joined` in ts/symmetry.h). Their last frames then complete the real state, so that it can
@@ -16,10 +17,10 @@
 #include "base/guard.h"
 #include "ts/events.h"
 #include "ts/list.h"
-#include "ts/movers.h"
 #include "ts/product/claim_steps.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
+#include "ts/symmetry_goals.h"
 
 #include <string.h>
 
@@ -32,10 +33,11 @@ struct walk {
   struct lift *lift;
   const struct ts *ts, *model;
   struct list states, successors;
-  struct movers *movers;       /* NULL unless the search may have assumed fairness */
-  uint32_t length;             /* the real state and its representative have the same */
-  uint32_t longest;            /* the greatest length so far, which row COMPLETED has */
-  uint32_t prefix;             /* bytes before the model's state */
+  struct movers *movers; /* NULL unless the search may have assumed fairness */
+  uint32_t *image;       /* with `movers`, by real part: which it is in the representative */
+  uint32_t length;       /* the real state and its representative have the same */
+  uint32_t longest;      /* the greatest length so far, which row COMPLETED has */
+  uint32_t prefix;       /* bytes before the model's state */
   uint8_t who[TS_MAX_MEMBERS]; /* by member of the representative: which real one it is */
   bool has_failed;             /* the last event was a model error */
   uint32_t n_stutters;
@@ -56,13 +58,21 @@ static bool is_renamed(const struct walk *w) {
   return false;
 }
 
-/* Call whenever both states are new. */
+/* Call whenever both states are new, unless by a stutter step, which renames nothing. */
 static void represent(struct walk *w) {
+  const struct ts_group *g = w->lift->group;
+  const struct claim *claim = w->ts->shape->product_of;
   memcpy(row_of(w, COMPLETED), row_of(w, REAL), w->length);
   w->longest = MAX_OF(w->length, w->longest);
-  if (w->lift->group != NULL)
-    symmetry_represent(w->lift->group, row_of(w, STORED) + w->prefix, w->length - w->prefix,
-                       w->who);
+  if (g != NULL && claim != NULL)
+    ts_product_represent(g, claim, row_of(w, STORED), w->length, w->who);
+  else if (g != NULL)
+    symmetry_represent(g, row_of(w, STORED), w->length, NULL, w->who);
+  if (g == NULL || w->movers == NULL)
+    return;
+  for (uint32_t i = 0; i < g->parts.first_pair; i++)
+    w->image[i] = i;
+  symmetry_arrange_parts(g, w->image, g->parts.first_pair, w->who);
 }
 
 static uint64_t marks_of(const struct walk *w, uint32_t which, const struct ts_edge *edge) {
@@ -72,25 +82,13 @@ static uint64_t marks_of(const struct walk *w, uint32_t which, const struct ts_e
              : code->marks(w->ts, row_of(w, which), w->length, edge->event);
 }
 
-/* The components of processes are consecutive, so each has its own bit. */
-struct fair_movers {
-  uint64_t word[BITS_WORDS(TS_MAX_MEMBERS + 1)];
-};
-
-static void add_fair_mover(void *fair_movers, const struct ts_mover *mover) {
-  struct fair_movers *set = fair_movers;
-  if (!mover->is_exempt)
-    bits_set(set->word, mover->component % (TS_MAX_MEMBERS + 1));
-}
-
-/* Events of different processes may have the same successor, but are not equally fair. */
+/* Two events may have the same successor, and yet not be equally fair. */
 static bool is_as_fair(const struct walk *w, struct ts_event stored, struct ts_event real) {
-  struct fair_movers a = {{0}}, b = {{0}};
-  if (w->movers == NULL)
-    return true;
-  movers_of_event(w->movers, row_of(w, STORED), w->length, stored, add_fair_mover, &a);
-  movers_of_event(w->movers, row_of(w, REAL), w->length, real, add_fair_mover, &b);
-  return memcmp(&a, &b, sizeof a) == 0;
+  const struct symmetry_event a = {w->movers, w->ts->shape, row_of(w, STORED), w->length,
+                                   stored};
+  const struct symmetry_event b = {w->movers, w->ts->shape, row_of(w, REAL), w->length, real};
+  return w->movers == NULL || symmetry_hash_goals(w->lift->group, a, NULL) ==
+                                  symmetry_hash_goals(w->lift->group, b, w->image);
 }
 
 /* A successor of the real state, renamed like the representative. */
@@ -104,6 +102,8 @@ static const uint8_t *arranged(const struct walk *w, const uint8_t *row, uint32_
   symmetry_arrange(g, state, w->longest - w->prefix, w->who);
   if (length < w->longest)
     state[g->live.offset] = row[w->prefix + g->live.offset];
+  if (w->prefix > 0)
+    ts_product_arrange_claim(g, w->ts->shape->product_of, row_of(w, SCRATCH), w->who);
   return row_of(w, SCRATCH);
 }
 
@@ -227,7 +227,8 @@ static enum lift_status follow(struct walk *w, const struct ts_event *event, uin
     copy_row(w, REAL, row_of(w, SCRATCH));
     copy_row(w, STORED, row_of(w, NEXT_STORED));
     w->length = edge.length;
-    represent(w);
+    if (real.action < w->model->shape->n_actions)
+      represent(w);
   }
   return LIFT_FINE;
 }
@@ -299,8 +300,8 @@ static enum lift_status follow_cycle(struct walk *w, const struct search_trail *
 
 static enum lift_status walk_trail(struct walk *w, const struct search_trail *found) {
   struct lift *l = w->lift;
-  for (uint32_t i = 0; i < TS_MAX_MEMBERS; i++)
-    w->who[i] = (uint8_t)i;
+  if (l->group != NULL)
+    symmetry_identity(l->group, w->who);
   memset(row_of(w, REAL), 0, w->states.batch.stride);
   w->length = ts_code(w->ts)->initial(w->ts, found->initial, row_of(w, REAL));
   copy_row(w, STORED, row_of(w, REAL));
@@ -330,12 +331,17 @@ enum lift_status lift_trail(struct lift *l, const struct search_trail *found) {
   bool fine = list_open(&w.states, l->ts->shape, N_STATES, l->budget);
   fine &= list_open(&w.successors, l->ts->shape, ROWS, l->budget);
   w.successors.batch.tick = guard_tick_overdue;
-  if (found->n_cycle > 0 && l->group != NULL && !l->group->has_fair_member) {
+  const size_t image_bytes =
+      l->group == NULL ? 0 : l->group->parts.first_pair * sizeof *w.image;
+  if (found->n_cycle > 0 && l->group != NULL &&
+      (l->group->parts.respect_fairness || !l->group->parts.move_fair_process)) {
     w.movers = movers_open(l->ts, l->budget);
-    fine &= w.movers != NULL;
+    w.image = budget_alloc(l->budget, BUDGET_OTHER, image_bytes);
+    fine &= w.movers != NULL && w.image != NULL;
   }
   const enum lift_status status = fine ? walk_trail(&w, found) : LIFT_NO_MEMORY;
   movers_close(w.movers);
+  budget_free(l->budget, BUDGET_OTHER, w.image, image_bytes);
   list_free(&w.states);
   list_free(&w.successors);
   return status;

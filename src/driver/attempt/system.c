@@ -5,6 +5,7 @@
 
 #include "report/outcome.h"
 #include "report/result/symmetry.h"
+#include "search/cycles/fairness.h"
 #include "ts/check/diamond.h"
 #include "ts/check/join_check.h"
 #include "ts/check/merge_dead.h"
@@ -35,13 +36,24 @@ static struct ts_group *group_of(const struct ts_shape *shape, const struct clai
   return NULL;
 }
 
-/* Sets s->symmetry to the group that the search uses, or to an obstacle. False if memory ran
- * out for the trial in one of several ranks. A single process then keeps the group. */
-static bool choose_group(struct system *s, const struct loaded *l, const struct claim *claim) {
+/* True if the search can decide fairness among the representatives. Each process needs a goal,
+ * since any may take the place of another. */
+static bool keeps_fairness(const struct system *s, const struct loaded *l,
+                           const struct claim *claim) {
+  const struct ts_parts *parts = &s->symmetry->parts;
+  const bool is_fair = l->config.properties.fairness != SEARCH_UNFAIR && !s->ignores_fairness &&
+                       claim->has_cycles;
+  if (claim->assumes_fairness && !parts->respect_fairness)
+    return false;
+  if (is_fair && parts->move_fair_process &&
+      (!parts->respect_fairness || claim->n_marks + fair_processes(l->ts->shape) > FAIR_GOALS))
+    return false;
+  return s->renames_goals || !claim->has_cycles || !symmetry_moves_goals(s->symmetry, is_fair);
+}
+
+bool system_choose_group(struct system *s, const struct loaded *l, const struct claim *claim) {
   static const struct ts_group unfair = {
-      .obstacle.cause = "--fairness follows each process round a cycle", .has_copies = true};
-  static const struct ts_group stated = {
-      .obstacle.cause = "stated fairness follows each condition round a cycle",
+      .obstacle.cause = "this search cannot follow fairness through renamings",
       .has_copies = true};
   static const struct ts_group useless = {
       .obstacle.cause = "renaming saves too few of the first states", .has_copies = true};
@@ -56,10 +68,7 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
   s->symmetry = group;
   if (!symmetry_is_applied(group))
     return true;
-  if (claim != NULL && claim->assumes_fairness)
-    s->symmetry = &stated;
-  else if (l->config.properties.fairness != SEARCH_UNFAIR && !s->ignores_fairness &&
-           claim != NULL && claim->has_cycles && group->has_fair_member)
+  if (claim != NULL && !keeps_fairness(s, l, claim))
     s->symmetry = &unfair;
   else if (!l->names_symmetry && l->needs_unreached &&
            !quotient_is_exact(l->ts, group, l->budget))
@@ -76,7 +85,7 @@ static bool choose_group(struct system *s, const struct loaded *l, const struct 
 /* Makes the base the quotient of the model, if it has a group. The base becomes NULL if memory
  * ran out. */
 static void open_quotient(struct system *s, const struct loaded *l, const struct claim *claim) {
-  if (!choose_group(s, l, claim))
+  if (!system_choose_group(s, l, claim))
     s->ts = s->base = NULL;
   if (s->base == NULL || !symmetry_is_applied(s->symmetry))
     return;
@@ -104,7 +113,10 @@ const char *system_why_no_product(const struct loaded *l, const struct claim *cl
 const char *system_open_paths(struct system *s, const struct loaded *l,
                               const struct claim *claim, const struct ts_paths *paths) {
   const char *why = LOADED_NO_MEMORY;
-  *s = (struct system){.ignores_fairness = s->ignores_fairness, .base = l->ts, .ts = l->ts};
+  *s = (struct system){.ignores_fairness = s->ignores_fairness,
+                       .renames_goals = s->renames_goals,
+                       .base = l->ts,
+                       .ts = l->ts};
   if (paths != NULL)
     s->ts = s->base = s->guided = paths_open(l->ts, paths, l->budget);
   else
@@ -211,7 +223,7 @@ static uint64_t judge_renamings(const struct system *s, const struct loaded *l,
   const struct symmetry_check_report report = symmetry_check_report(s->renamings);
   if (report.complaint != NULL) {
     fprintf(l->o->messages, "internal error: %s\n", report.complaint);
-    *reason = "a renaming of processes is no symmetry";
+    *reason = "a renaming is no symmetry";
   } else if (is_noted) {
     fprintf(l->o->messages, "note: renaming commutes with the successors in %llu tests\n",
             (unsigned long long)report.tested);

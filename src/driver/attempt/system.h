@@ -9,8 +9,9 @@ struct outcome;
 struct ts_paths;
 
 struct system {
-  /* May be set before system_open(): the search ignores --fairness, and so may use symmetry. */
-  bool ignores_fairness;
+  /* These two may be set before system_open(). */
+  bool ignores_fairness; /* the search ignores --fairness */
+  bool renames_goals;    /* it can follow goals of fairness that a symmetry moves */
   bool is_too_large;    /* system_open() has failed for the size of the claim, not for memory */
   struct ts *base;      /* the model, or its product with the claim */
   struct ts *product;   /* NULL without a claim */
@@ -26,6 +27,11 @@ struct system {
   struct por_check *por;           /* NULL without --check por */
   const char *complaint;           /* under --check: how the reduced model differs; or NULL */
 };
+
+/* Sets `symmetry` to the group that a search for the claim, which may be NULL, would use, or to
+ * an obstacle. False if memory ran out for the trial in one of several ranks. A single process
+ * then keeps the group. */
+bool system_choose_group(struct system *, const struct loaded *, const struct claim *);
 
 /* The message for a claim that ts_product_open() has refused for this reason. */
 const char *system_why_no_product(const struct loaded *, const struct claim *, const char *why);

@@ -38,7 +38,7 @@ static void add_state(struct trial *t, const uint8_t *state, const struct ts_edg
   if (!survey_add(&t->survey, state, edge) || !symmetry_applies(t->group, state))
     return;
   memcpy(scratch, state, queue->stride);
-  symmetry_represent(t->group, scratch, edge->length, NULL);
+  symmetry_represent(t->group, scratch, edge->length, NULL, NULL);
   t->renamed++;
   if (survey_mark(&t->seen, scratch, edge->length))
     t->representatives++;

@@ -146,7 +146,6 @@ static unsigned rules_asked(const struct options *o, const struct config *c) {
          (checks_symmetry ? RULES_CHECKS_SYMMETRY : 0u) |
          (ANY_GIVEN(o, OPTION_ALL_TRAILS, OPTION_MAX_ERRORS) ? RULES_EACH_ERROR : 0u) |
          (c->properties.needs_components ? RULES_COMPONENTS : 0u) |
-         (c->properties.exempt.is_given ? RULES_EXEMPT : 0u) |
          (c->properties.queries.is_given ? RULES_FORMULAS : 0u) |
          (ANY_GIVEN(o, OPTION_LTL, OPTION_CLAIM) ? RULES_NAMED : 0u) |
          (judges_ends ? RULES_DEADLOCKS : 0u) |

@@ -9,6 +9,7 @@
 #include "search/parallel/pace.h"
 #include "search/rules_traits.h"
 #include "ts/describe/profile.h"
+#include "ts/symmetry.h"
 
 #include <assert.h>
 #include <string.h>
@@ -324,9 +325,12 @@ static void use_one_thread(struct job *job, struct attempt *a) {
 }
 
 static void go_to_disk(struct job *job, struct attempt *a) {
-  char how[80];
-  snprintf(how, sizeof how, "with --cycles owcty%s, which can use the disk: memory is full",
-           a->search.parallel.partitions > 0 ? " on one thread" : "");
+  const bool drops_symmetry = symmetry_moves_goals(a->system.base->shape->renamings,
+                                                   a->search.fairness != SEARCH_UNFAIR);
+  char how[120];
+  snprintf(how, sizeof how, "with --cycles owcty%s, which can use the disk%s: memory is full",
+           a->search.parallel.partitions > 0 ? " on one thread" : "",
+           drops_symmetry ? " but not the symmetry" : "");
   TASKS_SET(&job->tasks, attempt_task(a), is_on_disk, true);
   tasks_set_partitions(&job->tasks, attempt_task(a), 0);
   job->costs.has_freed_memory = true;

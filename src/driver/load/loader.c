@@ -499,8 +499,10 @@ static void configure_model(struct loaded *l) {
   l->model->wants_control = l->wants_control;
   l->model->wants_backward = l->how.backward;
   l->model->wants_lists = l->how.lists_predecessors;
+  l->model->renamed = l->how.legacy.renamed;
   l->model->reductions =
-      l->reductions & ~(l->how.legacy.lacks_symmetry ? (unsigned)REDUCE_SYMMETRY : 0u);
+      l->reductions &
+      ~(l->model->renamed == IR_RENAMES_NOTHING ? (unsigned)REDUCE_SYMMETRY : 0u);
   l->model->shares_searches = l->shares_searches;
   l->model->is_distributed = l->config.cores.uses_ranks;
   l->model->merging = l->model->assumes_fairness ? TS_MERGE_FAIR : l->merging;

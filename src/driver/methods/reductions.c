@@ -248,14 +248,6 @@ static void choose_model_reduction(struct loaded *l, struct rules_case *judged,
     l->reductions |= reduction;
 }
 
-static void choose_symmetry(struct loaded *l, const struct search_options *search,
-                            struct rules_case judged) {
-  struct search_options unfair = *search;
-  unfair.fairness = SEARCH_UNFAIR;
-  judged.search = &unfair;
-  choose_model_reduction(l, &judged, REDUCE_SYMMETRY, RULES_SYMMETRY);
-}
-
 /* Merging that the user did not name is dropped later if a claim may count steps. */
 void reductions_choose(struct loaded *l, struct search_options *search,
                        struct rules_case *judged) {
@@ -271,12 +263,10 @@ void reductions_choose(struct loaded *l, struct search_options *search,
     for (unsigned r = REDUCE_SLICE; r <= REDUCE_CALLS; r *= 2)
       if (r != REDUCE_CALLS || !uses_independence(&l->config, search))
         choose_model_reduction(l, judged, r, 0);
-  /* Fairness does not rule it out here, since a search may not need any
-   * (driver/attempt/system.c). Only a trail tells in which copy of a process an error occurs.
-   */
+  /* Only a trail tells in which copy of a process an error occurs. */
   if (!l->how.legacy.is_basic && !l->config.limits.keeps_going &&
       (l->reductions & REDUCE_DEAD) && !l->config.methods.no_parents)
-    choose_symmetry(l, search, *judged);
+    choose_model_reduction(l, judged, REDUCE_SYMMETRY, RULES_SYMMETRY);
   l->merges_unless_counted = !merges && (l->reductions & REDUCE_MERGE);
   if (!search->forget.chain)
     reductions_choose_chain(search, judged);

@@ -27,6 +27,12 @@ static uint32_t add_base(struct encoding *e, uint64_t label, uint32_t mark, uint
   return vertex;
 }
 
+uint32_t encoding_add_part(struct encoding *e, uint64_t label, uint32_t mark) {
+  const uint32_t vertex = add_base(e, label, mark, e->of_part.n, 0);
+  *ARENA_PUSH(e->network->arena, &e->of_part) = vertex;
+  return vertex;
+}
+
 static uint32_t add_term(struct encoding *e, uint32_t sort, uint64_t rest, uint32_t mark) {
   return graph_add(&e->graph, label_of(VERTEX_TERM, sort, rest), mark);
 }
@@ -61,12 +67,13 @@ void encoding_open(struct encoding *e, struct machine *m, bool is_partial) {
     const struct ir_process *p = n->actor[i].process;
     const bool is_higher = b.of != NULL && b.of[p->index].high > b.all.low;
     e->of_node[i] = nothing(n->arena, p->n_locations);
-    add_base(
+    encoding_add_part(
         e,
         label_of(VERTEX_PROCESS, (p->is_deterministic ? 1u : 0u) | (is_higher ? 2u : 0u),
                  removal_rank(n, i) << 40 | (uint64_t)p->location_bytes << 32 | p->n_locations),
-        0, i, 0);
+        0);
   }
+  e->parts.first_condition = e->parts.first_pair = e->parts.first_state = n->n_actors;
 }
 
 /* ---- base vertices ---- */
@@ -335,7 +342,7 @@ static uint32_t add_message(struct encoding *e, const struct message *m) {
 }
 
 /* Behind the gate no `run` is executable, so it only matters that this stays so. */
-static void add_step(struct encoding *e, uint32_t process, uint32_t index) {
+void encoding_add_step(struct encoding *e, uint32_t process, uint32_t index) {
   const struct step *s = &e->network->actor[process].step.at[index];
   const uint32_t mark = e->graph.pending.n;
   encoding_push(e, ROLE_OWNER, 0, node_vertex(e, process, s->from));
@@ -363,5 +370,5 @@ void encoding_add_node(struct encoding *e, uint32_t process, uint32_t location) 
   encoding_push_faults(e, &node->provided_faults, 0);
   graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_LOCATION, 0), mark);
   for (uint32_t i = 0; i < node->n_steps; i++)
-    add_step(e, process, node->first_step + i);
+    encoding_add_step(e, process, node->first_step + i);
 }

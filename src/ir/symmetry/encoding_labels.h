@@ -20,7 +20,9 @@ enum sort {
   SORT_CLAIM,
   SORT_INVARIANT,
   SORT_ATOMS,
-  SORT_SHOWN
+  SORT_SHOWN,
+  SORT_MOVE, /* between two states of a claim */
+  SORT_EXEMPT
 };
 
 /* The upper half of the label of an arc. */

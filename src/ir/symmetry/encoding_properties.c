@@ -11,6 +11,8 @@
 
 #include "ts/product/invariant.h"
 
+#include <assert.h>
+
 /* Properties of one kind may be mapped to each other. */
 void encoding_add_property(struct encoding *e, const struct ir_property *p) {
   const uint32_t mark = e->graph.pending.n;
@@ -67,27 +69,64 @@ static bool is_parallel(const struct claim_edge *a, const struct claim_edge *b) 
          a->change == b->change;
 }
 
-/* Adds a vertex with a unique label for each set of parallel edges: the disjunction of their
- * conditions. A renaming may thus exchange such edges. `c` may be NULL. */
-static void add_automaton(struct encoding *e, const struct claim *c, const uint32_t *atom) {
-  struct terms *t = &e->network->terms;
-  for (uint32_t i = 0; c != NULL && i < c->first[c->n_states]; i++) {
-    const struct claim_edge *edge = &c->edge[i];
-    const uint32_t mark = e->graph.pending.n, first_term = t->stack.n;
-    uint32_t first = c->first[edge->from];
-    while (!is_parallel(&c->edge[first], edge))
-      first++;
-    terms_spend(t, c->first[edge->from + 1] - c->first[edge->from]);
-    if (first < i) /* an earlier edge has added this set */
+/* The disjunction of the conditions of edge i and the edges parallel to it, which a renaming
+ * may thus exchange. TERM_NONE unless it is the first of them. */
+static uint32_t parallel_condition(struct terms *t, const struct claim *c, uint32_t i,
+                                   const uint32_t *atom) {
+  const struct claim_edge *edge = &c->edge[i];
+  const uint32_t first_term = t->stack.n;
+  terms_spend(t, c->first[edge->from + 1] - c->first[edge->from]);
+  for (uint32_t k = c->first[edge->from]; k < i; k++)
+    if (is_parallel(&c->edge[k], edge))
+      return TERM_NONE;
+  for (uint32_t k = i; k < c->first[edge->from + 1]; k++)
+    if (is_parallel(&c->edge[k], edge))
+      push_cubes(t, &c->edge[k], atom);
+  return term_junction(t, IR_OR, first_term);
+}
+
+/* Adds a vertex with a unique label for each set of parallel edges. */
+static void add_fixed_automaton(struct encoding *e, const struct claim *c,
+                                const uint32_t *atom) {
+  for (uint32_t i = 0; i < c->first[c->n_states]; i++) {
+    const uint32_t mark = e->graph.pending.n;
+    const uint32_t condition = parallel_condition(&e->network->terms, c, i, atom);
+    if (condition == TERM_NONE)
       continue;
-    for (uint32_t k = i; k < c->first[edge->from + 1]; k++)
-      if (is_parallel(&c->edge[k], edge))
-        push_cubes(t, &c->edge[k], atom);
-    encoding_push(e, ROLE_CONDITION, 0,
-                  encoding_number(e, term_junction(t, IR_OR, first_term)));
+    encoding_push(e, ROLE_CONDITION, 0, encoding_number(e, condition));
     graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_CLAIM, e->graph.vertex.n), mark);
-    if (edge->change != 0)
-      add_change(e, edge->change - 1);
+    if (c->edge[i].change != 0)
+      add_change(e, c->edge[i].change - 1);
+  }
+}
+
+/* Adds the states as parts, and a vertex between them for each set of parallel edges. The
+ * initial state and the marks stay fixed. A closure may have the automaton of its claim. */
+static void add_movable_automaton(struct encoding *e, const struct claim *c,
+                                  const uint32_t *atom) {
+  const uint32_t first = e->of_part.n;
+  uint32_t which = 0;
+  for (; e->parts.automaton[which].first != NULL; which++)
+    if (e->parts.automaton[which].first == c->first)
+      return;
+  e->parts.automaton[which].first = c->first;
+  e->parts.automaton[which].first_state = first;
+  for (uint32_t q = 0; q < c->n_states; q++) {
+    const uint64_t flags = (q == c->initial) | (c->is_error != NULL && c->is_error[q]) << 1;
+    encoding_add_part(e, label_of(VERTEX_STATE, which, flags), e->graph.pending.n);
+  }
+  for (uint32_t i = 0; i < c->first[c->n_states]; i++) {
+    const struct claim_edge *edge = &c->edge[i];
+    const uint32_t mark = e->graph.pending.n;
+    const uint32_t condition = parallel_condition(&e->network->terms, c, i, atom);
+    assert(edge->change == 0 && edge->fault == 0);
+    if (condition == TERM_NONE)
+      continue;
+    encoding_push(e, ROLE_CONDITION, 0, encoding_number(e, condition));
+    encoding_push(e, ROLE_OWNER, (uint32_t)edge->marks, e->of_part.at[first + edge->from]);
+    encoding_push(e, ROLE_TARGET, (uint32_t)(edge->marks >> 32),
+                  e->of_part.at[first + edge->to]);
+    graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_MOVE, 0), mark);
   }
 }
 
@@ -122,13 +161,10 @@ static void evaluate_atoms(struct encoding *e, const struct claim *c, uint32_t *
         machine_condition(e->machine, e->network->model->atoms.at[c->first_atom + i].condition);
 }
 
-/* Adds the claim, its stutter closure and their generalised forms, since a search may run any.
- * No renaming may exchange two pairs, which a cycle of representatives could not tell apart. */
-static void add_claim(struct encoding *e, const struct claim *c, uint32_t index) {
-  for (uint32_t i = 0; i < c->n_pairs; i++)
-    add_claim(e, &c->premise[i], index);
+/* Fills in `atom`, and adds the model errors of the atoms. */
+static void add_atoms(struct encoding *e, const struct claim *c, uint32_t index,
+                      uint32_t *atom) {
   const uint32_t mark = e->graph.pending.n;
-  uint32_t atom[64] = {0};
   evaluate_atoms(e, c, atom);
   encoding_push_faults(e, &e->machine->faults, 0);
   graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_ATOMS, index), mark);
@@ -136,14 +172,51 @@ static void add_claim(struct encoding *e, const struct claim *c, uint32_t index)
   const uint64_t tolerated = c->condition != NULL ? UINT64_MAX : c->guarded;
   if (tolerated != 0)
     pin_atoms(e, c, tolerated);
+}
+
+typedef void automaton_adder(struct encoding *, const struct claim *, const uint32_t *atom);
+
+/* Adds the claim, its stutter closure and their generalised forms, since a search may run any.
+ */
+static void add_automata(struct encoding *e, const struct claim *c, uint32_t index,
+                         automaton_adder *add) {
+  uint32_t atom[64] = {0};
+  add_atoms(e, c, index, atom);
   for (; c != NULL; c = c->closure) {
-    add_automaton(e, c, atom);
-    add_automaton(e, c->generalised, atom);
+    add(e, c, atom);
+    if (c->generalised != NULL)
+      add(e, c->generalised, atom);
   }
 }
 
 void encoding_add_claim(struct encoding *e, uint32_t index) {
-  add_claim(e, &e->network->model->claims.at[index], index);
+  const struct claim *c = &e->network->model->claims.at[index];
+  for (uint32_t i = 0; i < c->n_pairs; i++)
+    add_automata(e, &c->premise[i], index, add_fixed_automaton);
+  add_automata(e, c, index, add_fixed_automaton);
+}
+
+static void add_pair(struct encoding *e, const struct claim *pair, uint32_t index) {
+  uint32_t atom[64] = {0};
+  add_atoms(e, pair, index, atom);
+  const uint32_t mark = e->graph.pending.n;
+  for (uint32_t i = CLAIM_TRIGGER; i <= CLAIM_RESPONSE; i++)
+    encoding_push(e, ROLE_CONDITION, i,
+                  encoding_number(e, parallel_condition(&e->network->terms, pair, i, atom)));
+  encoding_add_part(e, label_of(VERTEX_GOAL, 1, 0), mark);
+}
+
+/* The states of a never claim stay in place, since they decide which atoms it evaluates. So do
+ * those of claims that may be tested without a product. */
+void encoding_add_own_claim(struct encoding *e, uint32_t index) {
+  const struct claim *c = &e->network->model->claims.at[index];
+  const bool may_move = c->kind == CLAIM_FORMULA && !invariant_has_form(c) && !c->is_of_steps &&
+                        c->goal == NULL && c->condition == NULL;
+  assert(e->of_part.n == e->parts.first_pair);
+  for (uint32_t i = 0; i < c->n_pairs; i++)
+    add_pair(e, &c->premise[i], index);
+  e->parts.first_state = e->of_part.n;
+  add_automata(e, c, index, may_move ? add_movable_automaton : add_fixed_automaton);
 }
 
 /* The vertex has the two conditions that invariant_wait() tests: some edge leaves, and some

@@ -1,7 +1,9 @@
-/* group.c - finds classes of processes that can be permuted or rotated. See group.h.
+/* group.c - finds classes of processes and of data that can be permuted or rotated. See
+ * group.h.
  *
- * The candidates are *families*: processes with the same colour. Each member of a family tries
- * to swap with the last member of an earlier class, while the rest of the family stays in
+ * The candidates are *families*: processes with the same colour, and then data (families.c)
+ * that has the same colour once the members so far are singled out. Each member of a family
+ * tries to swap with the last member of an earlier class, while the rest of the family stays in
  * place. So one that differs drops out alone. Other processes may move along, as a server of
  * each client does. A family without swaps may still be a ring.
  *
@@ -19,7 +21,8 @@
 
 enum {
   MAX_SPAN = 1 << 12, /* bounds the range of the values that a renaming changes in one cell */
-  MAX_RING_TRIES = 6
+  MAX_RING_TRIES = 6,
+  MAX_DATA_FAILURES = 6 /* families that give no class */
 };
 
 struct finder {
@@ -36,7 +39,7 @@ struct finder {
 /* ---- relations ---- */
 
 static bool is_base(const struct finder *f, uint32_t vertex) {
-  return encoding_kind(&f->group->encoding, vertex) <= VERTEX_VALUE;
+  return encoding_is_base(&f->group->encoding, vertex);
 }
 
 /* True if applying a and then b, `times` times, fixes all base vertices. b may be NULL. */
@@ -151,6 +154,18 @@ static bool find_swaps(struct finder *f) {
   return kept > first;
 }
 
+/* The values of one cell might be mapped to those of another, which are not in the family. */
+static bool stays_in_family(const struct finder *f) {
+  for (uint32_t v = f->map[f->family[0]]; v != f->family[0]; v = f->map[v]) {
+    uint32_t i = 0;
+    while (i < f->n && f->family[i] != v)
+      i++;
+    if (i == f->n)
+      return false;
+  }
+  return true;
+}
+
 /* The length of the cycle of f->map through the family's first member, or 0 if the map is no
  * rotation that can join the group. */
 static uint32_t ring_length(struct finder *f) {
@@ -160,8 +175,8 @@ static uint32_t ring_length(struct finder *f) {
   for (uint32_t i = f->n; i < f->n + f->n_fixed; i++)
     if (f->map[f->family[i]] != f->family[i])
       return 0;
-  return length <= f->n && has_order(f, f->map, NULL, length) && has_small_tables(f) &&
-                 obeys_relations(f, NULL)
+  return length <= f->n && stays_in_family(f) && has_order(f, f->map, NULL, length) &&
+                 has_small_tables(f) && obeys_relations(f, NULL)
              ? length
              : 0;
 }
@@ -199,11 +214,25 @@ static void find_ring(struct finder *f) {
     add_ring(f, best, longest);
 }
 
-/* Lists the family whose first member is `first`. False if it has no other member. */
+/* Puts the members of the classes so far after the family. */
+static void list_fixed(struct finder *f) {
+  f->n_fixed = 0;
+  for (uint32_t i = 0; i < f->group->class.n; i++)
+    for (uint32_t k = 0; k < f->group->class.at[i].n; k++)
+      f->family[f->n + f->n_fixed++] = f->group->class.at[i].member[k];
+}
+
+static void find_classes(struct finder *f) {
+  list_fixed(f);
+  if (!find_swaps(f) && f->n > 2)
+    find_ring(f);
+}
+
+/* Lists the family of processes whose first member is `first`. False if it has no other member.
+ */
 static bool list_family(struct finder *f, uint32_t first) {
   const uint64_t *colour = f->base.of;
   f->n = 0;
-  f->n_fixed = 0;
   for (uint32_t i = 0; i < f->network->n_actors; i++) {
     if (colour[i] != colour[first])
       continue;
@@ -211,10 +240,51 @@ static bool list_family(struct finder *f, uint32_t first) {
       return false;
     f->family[f->n++] = i;
   }
-  for (uint32_t i = 0; i < f->group->class.n; i++)
-    for (uint32_t k = 0; k < f->group->class.at[i].n; k++)
-      f->family[f->n + f->n_fixed++] = f->group->class.at[i].member[k];
   return f->n > 1;
+}
+
+/* Tries families of data, until one gives a class. Those that had the same colour before any
+ * member was singled out would fail alike. False if there is no such family. */
+static bool add_data(struct finder *f, bool *is_tried) {
+  struct group *g = f->group;
+  const uint32_t before = g->class.n;
+  f->n = 0;
+  list_fixed(f);
+  const uint32_t room = TS_MAX_MEMBERS - f->n_fixed;
+  const struct colouring colour =
+      before == 0 ? f->base : graph_colour(f->graph, &f->base, f->family, f->n_fixed);
+  if (!families_are_chosen(&g->encoding, &colour))
+    return false;
+  for (uint32_t i = 0; i < MAX_DATA_FAILURES && g->class.n == before; i++) {
+    const struct family family = families_next(g, &colour, is_tried);
+    if (family.n == 0 || family.n > room)
+      return false;
+    memcpy(f->family, family.vertex, family.n * sizeof *f->family);
+    f->n = family.n;
+    find_classes(f);
+    for (uint32_t v = 0; v < f->graph->n; v++)
+      is_tried[v] |= f->base.of[v] == f->base.of[family.vertex[0]];
+  }
+  return g->class.n > before;
+}
+
+/* This has a limit of its own on work, at which the classes so far are kept. */
+static void find_data(struct finder *f) {
+  struct terms *t = &f->network->terms;
+  bool *is_tried = ARENA_ARRAY(f->network->arena, f->graph->n, bool);
+  jmp_buf *const outer = t->exhausted;
+  const int64_t work = t->work;
+  volatile uint32_t n_complete = f->group->class.n;
+  jmp_buf at;
+  t->exhausted = &at;
+  t->work = f->network->data_work;
+  if (setjmp(at) == 0)
+    while (add_data(f, is_tried))
+      n_complete = f->group->class.n;
+  f->group->class.n = n_complete;
+  f->network->data_work = t->work;
+  t->exhausted = outer;
+  t->work = work;
 }
 
 uint32_t group_size(const struct group *g) {
@@ -242,11 +312,11 @@ static bool is_permutation(const struct coloured_graph *graph, const uint32_t *m
   return holds;
 }
 
-static uint32_t count_memberships(const struct group *g, uint32_t process) {
+static uint32_t count_memberships(const struct group *g, uint32_t vertex) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < g->class.n; i++)
     for (uint32_t k = 0; k < g->class.at[i].n; k++)
-      if (g->class.at[i].member[k] == process)
+      if (g->class.at[i].member[k] == vertex)
         n++;
   return n;
 }
@@ -258,8 +328,7 @@ static bool has_proper_classes(const struct group *g) {
     const struct class *c = &g->class.at[i];
     assert(c->n >= 2);
     for (uint32_t k = 0; k < c->n; k++)
-      assert(c->member[k] < g->encoding.network->n_actors &&
-             count_memberships(g, c->member[k]) == 1);
+      assert(count_memberships(g, c->member[k]) == 1);
     for (uint32_t k = 0; k + 1 < c->n; k++)
       assert(is_permutation(&g->encoding.graph, c->map[k]));
   }
@@ -276,11 +345,13 @@ void group_find(struct group *g) {
                      .network = n,
                      .base = graph_colour(graph, NULL, NULL, 0),
                      .is_moved = ARENA_ARRAY(n->arena, n->n_actors, bool),
-                     .family = ARENA_ARRAY(n->arena, n->n_actors, uint32_t),
-                     .image = ARENA_ARRAY(n->arena, n->n_actors, uint32_t),
+                     .family = ARENA_ARRAY(n->arena, TS_MAX_MEMBERS, uint32_t),
+                     .image = ARENA_ARRAY(n->arena, TS_MAX_MEMBERS, uint32_t),
                      .map = ARENA_ARRAY(n->arena, graph->n, uint32_t)};
   for (uint32_t i = 0; i < n->n_actors; i++)
-    if (list_family(&f, i) && !find_swaps(&f) && f.n > 2)
-      find_ring(&f);
+    if (list_family(&f, i))
+      find_classes(&f);
+  if (n->data_work > 0)
+    find_data(&f);
   assert(has_proper_classes(g));
 }

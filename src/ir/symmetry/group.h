@@ -9,7 +9,7 @@
 struct class {
   bool is_ring;
   uint32_t n;
-  uint32_t *member; /* process numbers */
+  uint32_t *member; /* vertices: processes, or else cells, channels or the values of one cell */
   uint32_t **map;   /* n - 1 automorphisms */
 };
 
@@ -26,6 +26,20 @@ void group_find(struct group *);
 /* The logarithm of its order, roughly; for comparing groups. */
 uint32_t group_size(const struct group *);
 
+/* families.c: the sets of data that may be classes. */
+struct family {
+  uint32_t *vertex;
+  uint32_t n;
+};
+/* True if a node has two steps of one colour. Data is not renamed unless a process can choose
+ * among it, since the states would rarely differ by the renaming. */
+bool families_are_chosen(struct encoding *, const struct colouring *);
+/* The best family of one colour whose vertices are not `is_tried`; n is 0 if there is none. */
+struct family families_next(struct group *, const struct colouring *, const bool *is_tried);
+/* Says in `out` what the members of a class are, and writes their names. */
+void families_name(const struct encoding *, const struct class *, struct ts_class *out,
+                   const char **name);
+
 /* tables.c: the result is in the model's arena, and lacks what the next two add. */
 struct ts_group *group_tables(struct group *);
 /* Where a slot is. */
@@ -38,9 +52,17 @@ void group_keys(struct group *, struct ts_group *);
 /* statements.c: adds the orbits of the steps, and the implications between statements. */
 void group_statements(struct group *, struct ts_group *);
 
-/* obstacle.c: says why the network, with the claims that are marked, has no group. The cause is
- * NULL if no two processes are similar. */
-struct ts_obstacle group_obstacle(struct machine *, const bool *has_claim);
+/* The claims that a group must preserve. */
+struct preserved {
+  bool *has_claim; /* by claim */
+  bool is_own;     /* there is one, as in encoding_add_own_claim() */
+};
+
+/* obstacle.c: says why the network has no group. The cause is NULL if no two processes are
+ * similar. */
+struct ts_obstacle group_obstacle(struct machine *, struct preserved);
+/* options.c: likewise for data. The cause is NULL if no option has copies. */
+struct ts_obstacle group_data_obstacle(struct machine *, struct preserved);
 
 /* The root of an element in a union-find forest. */
 static inline uint32_t group_root(uint32_t *parent, uint32_t i) {

@@ -1,8 +1,9 @@
 /* keys.c - derives from a group which slots and values concern which members. See group.h.
  *
- * A *fact* is a base vertex that a state can have: a node, a value of a cell, or a cell with
- * any value. The orbits of the pairs of a fact and a member are the roles. So if a renaming
- * takes one member to another, the first has the same key before it as the second has after it.
+ * A *fact* is a base vertex that a state can have: a node, a value of a cell, a cell with
+ * any value, or a state of the claim. The orbits of the pairs of a fact and a member are the
+ * roles. So if a renaming takes one member to another, the first has the same key before it as
+ * the second has after it.
  *
  * Most members have the same role in a fact, since it does not concern them, and that role is
  * left out.
@@ -45,7 +46,7 @@ static uint32_t number_facts(struct keys *k) {
   terms_spend(&k->network->terms, (uint64_t)e->graph.n * k->out->n_members / 8);
   for (uint32_t v = 0; v < e->graph.n; v++) {
     bool moves = false;
-    for (uint32_t i = 0; i < k->group->class.n && encoding_kind(e, v) <= VERTEX_VALUE; i++)
+    for (uint32_t i = 0; i < k->group->class.n && encoding_is_fact(e, v); i++)
       for (uint32_t j = 0; j < n_generators(&k->group->class.at[i]); j++)
         moves |= k->group->class.at[i].map[j][v] != v;
     k->fact[v] = moves ? count++ : TS_NONE;
@@ -223,6 +224,18 @@ static void add_messages(struct keys *k, const struct channel *c) {
   }
 }
 
+static void add_claim_states(struct keys *k) {
+  struct ts_parts *parts = &k->out->parts;
+  const uint32_t n = parts->n - parts->first_state;
+  uint32_t *first = ARENA_ARRAY(k->arena, n + (size_t)1, uint32_t);
+  for (uint32_t i = 0; i < n; i++) {
+    first[i] = k->role.n;
+    add_roles(k, k->group->encoding.of_part.at[parts->first_state + i]);
+  }
+  first[n] = k->role.n;
+  parts->first_role = first;
+}
+
 void group_keys(struct group *g, struct ts_group *out) {
   struct network *n = g->encoding.network;
   struct keys k = {.group = g, .network = n, .out = out, .arena = n->model->arena};
@@ -235,6 +248,7 @@ void group_keys(struct group *g, struct ts_group *out) {
   for (uint32_t i = 0; i < n->n_channels; i++)
     if (g->encoding.of_channel[i] != TS_NONE && n->channel[i].count != TS_NONE)
       add_messages(&k, &n->channel[i]);
+  add_claim_states(&k);
   out->n_features = k.feature.n;
   out->feature = k.feature.at;
   out->role = k.role.at;

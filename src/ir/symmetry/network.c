@@ -45,6 +45,29 @@ bool network_may_have_copies(const struct ir_model *m) {
   return false;
 }
 
+bool network_are_copies(const struct ir_edge *a, const struct ir_edge *b) {
+  return a->from == b->from && a->span.source != NULL && a->span.source == b->span.source &&
+         a->span.begin == b->span.begin && a->span.end == b->span.end &&
+         !ir_is_later_place(a->operation) && !ir_is_later_place(b->operation) && !a->is_added &&
+         !b->is_added;
+}
+
+bool network_has_choice(const struct ir_model *m) {
+  for (uint32_t i = 0; i < m->n_processes && m->has_instances; i++) {
+    const struct ir_process *p = m->process[i];
+    const struct ir_edge **edge = ir_edges_in_order(m->arena, p);
+    for (uint32_t k = 0; k < p->n_edges && p->n_instances > 0; k++) {
+      uint32_t before = k;
+      while (before > 0 && edge[before - 1]->from == edge[k]->from &&
+             !network_are_copies(edge[before - 1], edge[k]))
+        before--;
+      if (edge[k]->selected != NULL || (before > 0 && edge[before - 1]->from == edge[k]->from))
+        return true;
+    }
+  }
+  return false;
+}
+
 static void add_actor(struct network *n, const struct ir_process *p,
                       const struct ir_value *argument) {
   const struct ir_model *m = n->model;

@@ -135,10 +135,15 @@ enum { INPUT_LIVE, INPUT_TIMEOUT, INPUT_STUCK, INPUT_NONPROGRESS, INPUT_ACCEPTED
 
 struct network {
   struct ir_model *model;
+  const struct ir_actions *actions;
   const struct ts_shape *shape;
   struct arena *arena; /* for all of this; closed once the groups are built */
   struct terms terms;
   int64_t loop_work; /* a reserve, from which long steps add to the work that is left */
+  int64_t data_work; /* the work that is left for the search for interchangeable data */
+  /* The conditions of stated fairness, and those of each action; set when first needed. */
+  const struct ts_fairness *fairness;
+  const struct ts_mover *mover;
   uint32_t n_cells, n_actors, n_channels;
   uint32_t max_values; /* the most values that a cell's list may have */
   struct actor *actor; /* by process number */
@@ -163,6 +168,10 @@ bool network_is_alike(const struct ir_process *, const struct ir_process *);
 bool network_may_have_copies(const struct ir_model *);
 /* Lists the processes. False if no two of them are alike. */
 bool network_find_actors(struct network *);
+/* True if two edges are copies of one option, as `any` and a short `select` make them. */
+bool network_are_copies(const struct ir_edge *, const struct ir_edge *);
+/* The same quick test for data: true if some process chooses among the values of a range. */
+bool network_has_choice(const struct ir_model *);
 /* Lists the channels and the cells. */
 void network_find_cells(struct network *);
 /* The cell of a variable's first element. A local of a proctype is that of `self`. */

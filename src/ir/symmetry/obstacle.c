@@ -19,7 +19,7 @@ enum { MIN_COPY = 3 }; /* edges; smaller proctypes look alike by chance */
 
 enum { MAX_CONFLICTING = 3 }; /* items that are read beside the culprit */
 
-enum item_kind { ITEM_NODE, ITEM_SHOWN, ITEM_PROPERTY, ITEM_CLAIM };
+enum item_kind { ITEM_NODE, ITEM_SHOWN, ITEM_PROPERTY, ITEM_FAIRNESS, ITEM_CLAIM };
 
 /* For a node, `index` is the first of the similar processes, and it stands for all of them. */
 struct item {
@@ -35,6 +35,7 @@ struct diagnosis {
   uint32_t *leader; /* by process: the first one that is similar */
   uint32_t *size;   /* by leader: how many are */
   bool has_family;
+  bool is_own; /* as in struct preserved */
   struct {
     struct item *at;
     uint32_t n, capacity;
@@ -92,9 +93,12 @@ static void list_items(struct diagnosis *d, const bool *has_claim) {
     *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_SHOWN};
   for (uint32_t i = 0; i < n->model->n_properties; i++)
     *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_PROPERTY, .index = i};
-  for (uint32_t i = 0; i < n->model->claims.n; i++)
+  for (uint32_t i = 0; i < n->model->claims.n; i++) {
+    if (has_claim[i] && d->is_own)
+      *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_FAIRNESS, .index = i};
     if (has_claim[i])
       *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_CLAIM, .index = i};
+  }
 }
 
 static void encode_item(const struct diagnosis *d, struct encoding *e, struct item item) {
@@ -106,8 +110,10 @@ static void encode_item(const struct diagnosis *d, struct encoding *e, struct it
     encoding_add_shown(e);
   if (item.kind == ITEM_PROPERTY)
     encoding_add_property(e, &n->model->property[item.index]);
+  if (item.kind == ITEM_FAIRNESS)
+    encoding_add_fairness(e, item.index);
   if (item.kind == ITEM_CLAIM)
-    encoding_add_claim(e, item.index);
+    (d->is_own ? encoding_add_own_claim : encoding_add_claim)(e, item.index);
 }
 
 /* True if two similar processes have the same colour with only the first `count` items, and
@@ -560,14 +566,15 @@ static struct ts_obstacle describe_node(struct diagnosis *d, struct reading r,
   return (struct ts_obstacle){text[r.cause], ir_position(r.span)};
 }
 
-struct ts_obstacle group_obstacle(struct machine *machine, const bool *has_claim) {
+struct ts_obstacle group_obstacle(struct machine *machine, struct preserved preserved) {
   struct network *n = machine->network;
   const struct ir_model *m = n->model;
   struct diagnosis d = {.machine = machine,
                         .network = n,
+                        .is_own = preserved.is_own,
                         .leader = ARENA_ARRAY(n->arena, n->n_actors, uint32_t),
                         .size = ARENA_ARRAY(n->arena, n->n_actors, uint32_t)};
-  list_items(&d, has_claim);
+  list_items(&d, preserved.has_claim);
   if (!d.has_family)
     return (struct ts_obstacle){0};
   if (is_symmetric(&d, d.item.n))
@@ -586,6 +593,8 @@ struct ts_obstacle group_obstacle(struct machine *machine, const bool *has_claim
   if (item.kind == ITEM_PROPERTY)
     return (struct ts_obstacle){"an invariant tells the processes apart",
                                 ir_position(m->property[item.index].span)};
+  if (item.kind == ITEM_FAIRNESS)
+    return (struct ts_obstacle){"fairness tells the processes apart", {0}};
   const struct claim *claim = &m->claims.at[item.index];
   return (struct ts_obstacle){
       arena_printf(m->arena, "%s tells the processes apart", claim->description),

@@ -16,7 +16,7 @@
 
 /* Work is counted in units of some nanoseconds. */
 enum { MODEL_WORK = 12000000, GROUP_WORK = 24000000, OBSTACLE_WORK = 3000000, MAX_PASSES = 4 };
-enum { LOOP_WORK = 72000000 };
+enum { LOOP_WORK = 72000000, DATA_WORK = 24000000 };
 
 enum { MAX_EXCHANGED = 64 /* claims; no more can share one search */ };
 
@@ -26,9 +26,9 @@ struct analysis {
   struct network network;
   struct machine machine;
   struct ts_obstacle obstacle; /* what a jump out of the analysis means */
-  bool has_copies;
+  bool has_copies;             /* of processes */
   struct ts_symmetry *out;
-  bool *has_claim; /* by claim: the group that is being sought must preserve it */
+  struct preserved preserved; /* by the group that is being sought */
 };
 
 static void refuse_features(struct network *n) {
@@ -65,11 +65,17 @@ static struct group *find_group(struct analysis *a, uint32_t *vertex) {
   struct group *g = ARENA_NEW(a->network.arena, struct group);
   encoding_open(&g->encoding, &a->machine, false);
   encoding_add_model(&g->encoding);
-  for (uint32_t i = 0; i < a->network.model->claims.n; i++)
-    if (a->has_claim[i] && vertex == NULL)
+  for (uint32_t i = 0; i < a->network.model->claims.n; i++) {
+    const bool has_claim = a->preserved.has_claim[i];
+    if (vertex != NULL) {
+      vertex[i] = has_claim ? encoding_add_invariant(&g->encoding, i) : TS_NONE;
+    } else if (has_claim && a->preserved.is_own) {
+      encoding_add_fairness(&g->encoding, i);
+      encoding_add_own_claim(&g->encoding, i);
+    } else if (has_claim) {
       encoding_add_claim(&g->encoding, i);
-    else if (vertex != NULL)
-      vertex[i] = a->has_claim[i] ? encoding_add_invariant(&g->encoding, i) : TS_NONE;
+    }
+  }
   group_find(g);
   return g;
 }
@@ -94,19 +100,27 @@ static struct ts_group *no_group(const struct analysis *a, struct ts_obstacle ob
 }
 
 /* Leaves the obstacle as it is if the work runs out. It has a limit of its own, since the lack
- * of a group is certain by now. */
-static void find_obstacle(struct analysis *a, struct ts_obstacle *obstacle) {
+ * of a group is certain by now. False if no two processes have turned out to be similar. */
+static bool find_obstacle(struct analysis *a, struct ts_obstacle *obstacle) {
   struct terms *t = &a->network.terms;
   jmp_buf *const outer = t->exhausted;
   const int64_t work = t->work;
+  volatile bool has_copies = true;
   jmp_buf at;
   t->exhausted = &at;
   t->work = OBSTACLE_WORK;
-  if (setjmp(at) == 0)
-    *obstacle = group_obstacle(&a->machine, a->has_claim);
+  if (setjmp(at) == 0) {
+    const struct ts_obstacle found = group_obstacle(&a->machine, a->preserved);
+    has_copies = found.cause != NULL;
+    *obstacle = has_copies ? found : (struct ts_obstacle){no_copies, {0}};
+    const struct ts_obstacle of_data =
+        has_copies ? (struct ts_obstacle){0} : group_data_obstacle(&a->machine, a->preserved);
+    *obstacle = of_data.cause != NULL ? of_data : *obstacle;
+  }
   t->exhausted = outer;
   t->work = work;
   t->stack.n = 0;
+  return has_copies;
 }
 
 static struct ts_group *explain(struct analysis *a) {
@@ -116,9 +130,7 @@ static struct ts_group *explain(struct analysis *a) {
                .cause = "the processes differ, or the code for their delayed stores does"});
   struct ts_group *out = no_group(
       a, (struct ts_obstacle){"the processes differ, and are too large to say where", {0}});
-  find_obstacle(a, &out->obstacle);
-  if (out->obstacle.cause == NULL)
-    *out = (struct ts_group){.obstacle.cause = no_copies};
+  out->has_copies &= find_obstacle(a, &out->obstacle);
   return out;
 }
 
@@ -160,8 +172,8 @@ static const bool *find_exchanged(struct analysis *a, const struct group *g,
 static uint32_t select_shared(struct analysis *a, const struct group *own) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < a->network.model->claims.n; i++) {
-    a->has_claim[i] = own->class.n > 0 && may_share(a, i);
-    n += a->has_claim[i] ? 1 : 0;
+    a->preserved.has_claim[i] = own->class.n > 0 && may_share(a, i);
+    n += a->preserved.has_claim[i] ? 1 : 0;
   }
   return n;
 }
@@ -174,7 +186,7 @@ static void admit_steps(struct analysis *a, const struct group *own,
   if (!a->out->parts_steps || a->out->is_exchanged != NULL)
     return;
   for (uint32_t i = 0; i < claims->n; i++)
-    a->has_claim[i] |= claims->at[i].is_of_steps && own->class.n > 0;
+    a->preserved.has_claim[i] |= claims->at[i].is_of_steps && own->class.n > 0;
   struct group *all = shared->class.n > 0 ? find_group(a, NULL) : NULL;
   if (all != NULL && group_size(all) < group_size(shared))
     return;
@@ -210,9 +222,10 @@ static void find_groups(struct analysis *a) {
   a->out->parts_steps =
       a->network.model->shares_searches && ir_has_step_atoms(a->network.model);
   admit_steps(a, own, find_shared_group(a, own));
+  a->preserved.is_own = a->network.model->renamed == IR_RENAMES_ALL;
   for (uint32_t task = n_claims; task-- > 0;) {
     for (uint32_t i = 0; i < n_claims; i++)
-      a->has_claim[i] = i == task;
+      a->preserved.has_claim[i] = i == task;
     out[task] = own->class.n == 0 || shares_group(a, task) ? out[n_claims]
                                                            : complete(a, find_group(a, NULL));
   }
@@ -241,15 +254,16 @@ static void keep_ended_processes(struct analysis *a) {
 
 static void analyse(struct analysis *a, const char *obstacle) {
   struct network *n = &a->network;
+  const bool has_choice = n->data_work > 0 && network_has_choice(n->model);
   a->has_copies = network_may_have_copies(n->model);
-  if (a->has_copies && obstacle != NULL)
-    network_refuse(n, obstacle, (struct span){0});
-  if (a->has_copies)
-    refuse_features(n);
-  if (!a->has_copies || !network_find_actors(n)) {
-    a->has_copies = false;
+  if (!a->has_copies && !has_choice)
     network_refuse(n, no_copies, (struct span){0});
-  }
+  if (obstacle != NULL)
+    network_refuse(n, obstacle, (struct span){0});
+  refuse_features(n);
+  a->has_copies &= network_find_actors(n);
+  if (!a->has_copies && !has_choice)
+    network_refuse(n, no_copies, (struct span){0});
   network_find_removals(n);
   terms_open(&n->terms);
   find_steps(a);
@@ -274,18 +288,21 @@ static void analyse_within_memory(struct analysis *a, const char *obstacle) {
   memset(a->out->group, 0, a->out->n_groups * sizeof(struct ts_group *));
 }
 
-void ir_find_symmetry(struct ir_model *m, struct ts_shape *shape, const char *obstacle) {
+void ir_find_symmetry(struct ir_model *m, const struct ir_actions *actions,
+                      struct ts_shape *shape, const char *obstacle) {
   struct arena *arena = arena_open_nested(m->arena);
   struct analysis *a = ARENA_NEW(arena, struct analysis);
   jmp_buf at;
   a->obstacle.cause = "the model is too large to analyse";
   a->network = (struct network){.model = m,
+                                .actions = actions,
                                 .shape = shape,
                                 .arena = arena,
                                 .terms = {.arena = arena, .work = MODEL_WORK, .exhausted = &at},
                                 .loop_work = LOOP_WORK,
+                                .data_work = m->renamed == IR_RENAMES_ALL ? DATA_WORK : 0,
                                 .obstacle = &a->obstacle};
-  a->has_claim = ARENA_ARRAY(arena, m->claims.n + (size_t)1, bool);
+  a->preserved.has_claim = ARENA_ARRAY(arena, m->claims.n + (size_t)1, bool);
   a->out = ARENA_NEW(m->arena, struct ts_symmetry);
   a->out->n_groups = m->claims.n + 1;
   a->out->group = ARENA_ARRAY(m->arena, a->out->n_groups, struct ts_group *);

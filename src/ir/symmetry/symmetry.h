@@ -1,4 +1,5 @@
-/* symmetry.h - finds and proves the renamings of processes under which a model is symmetric. */
+/* symmetry.h - finds and proves the renamings of processes and data under which a model is
+ * symmetric. */
 #ifndef CAIRN_IR_SYMMETRY_SYMMETRY_H
 #define CAIRN_IR_SYMMETRY_SYMMETRY_H
 
@@ -10,6 +11,7 @@
  *
  * Each renaming of the group maps steps to steps, and preserves the kinds of faults and the
  * properties. src/ir/PROOFS.md says in which states, and has the argument. */
-void ir_find_symmetry(struct ir_model *, struct ts_shape *, const char *obstacle);
+void ir_find_symmetry(struct ir_model *, const struct ir_actions *, struct ts_shape *,
+                      const char *obstacle);
 
 #endif

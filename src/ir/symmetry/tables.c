@@ -9,6 +9,9 @@
 
 #include <assert.h>
 
+/* Bounds the slots and parts in the renamings that swap distant members of a class. */
+enum { MAX_SWAPPED = 1 << 15 };
+
 /* One renaming under construction. */
 struct table {
   struct encoding *encoding;
@@ -237,7 +240,9 @@ static void join_copies(struct table *t) {
 static struct ts_renaming make_renaming(struct encoding *e, const uint32_t *map) {
   struct network *n = e->network;
   struct table t = {.encoding = e, .network = n, .arena = n->model->arena, .map = map};
-  terms_spend(&n->terms, n->n_cells + (uint64_t)e->graph.n / 4);
+  uint32_t *part = ARENA_ARRAY(t.arena, e->of_part.n, uint32_t);
+  for (uint32_t i = 0; i < e->of_part.n; i++)
+    part[i] = image_of(&t, e->of_part.at[i])->origin;
   for (uint32_t i = 0; i < n->n_actors; i++)
     move_location(&t, i);
   for (uint32_t cell = 0; cell < n->shape->n_slots; cell++)
@@ -245,8 +250,33 @@ static struct ts_renaming make_renaming(struct encoding *e, const uint32_t *map)
   for (uint32_t i = 0; i < n->n_channels; i++)
     move_channel(&t, i);
   join_copies(&t);
-  return (struct ts_renaming){t.copy.n,  t.move.n, t.bag.n,  t.copy.at,
-                              t.move.at, t.bag.at, t.changed};
+  return (struct ts_renaming){t.copy.n,  t.move.n, t.bag.n,   t.copy.at,
+                              t.move.at, t.bag.at, t.changed, part};
+}
+
+/* The swap of members i and k + 1 is that of i and k, between two swaps of k and k + 1. NULL if
+ * the tables would be too large. */
+static const struct ts_renaming *make_swaps(struct encoding *e, const struct class *c,
+                                            const struct ts_renaming *neighbours) {
+  const struct network *n = e->network;
+  const uint32_t count = symmetry_swap(0, c->n);
+  if (c->is_ring || n->model->renamed != IR_RENAMES_ALL ||
+      (uint64_t)count * (n->shape->n_slots + e->of_part.n) > MAX_SWAPPED)
+    return NULL;
+  struct ts_renaming *swap = ARENA_ARRAY(n->model->arena, count, struct ts_renaming);
+  uint32_t *both = ARENA_ARRAY(n->arena, 2 * (size_t)e->graph.n, uint32_t);
+  for (uint32_t i = 0; i + 1 < c->n; i++) {
+    const uint32_t *before = c->map[i];
+    swap[symmetry_swap(i, i + 1)] = neighbours[i];
+    for (uint32_t k = i + 1; k + 1 < c->n; k++) {
+      uint32_t *map = both + (size_t)(k % 2) * e->graph.n;
+      for (uint32_t v = 0; v < e->graph.n; v++)
+        map[v] = c->map[k][before[c->map[k][v]]];
+      swap[symmetry_swap(i, k + 1)] = make_renaming(e, map);
+      before = map;
+    }
+  }
+  return swap;
 }
 
 /* ---- the group ---- */
@@ -274,9 +304,11 @@ static struct ts_replica make_replica(const struct network *n, const struct acto
     is_covered[l] = a->node[l].is_covered;
     is_always &= a->node[l].is_covered == a->node[l].is_node;
   }
-  return (struct ts_replica){.location = group_place(n, a->location),
-                             .location_slot = a->location,
-                             .is_covered = is_always ? NULL : is_covered};
+  return (struct ts_replica){
+      .location = group_place(n, a->location),
+      .location_slot = a->location,
+      .component = n->shape->variable[n->shape->slot[a->location].variable].component,
+      .is_covered = is_always ? NULL : is_covered};
 }
 
 #ifndef NDEBUG
@@ -294,6 +326,43 @@ static bool stays_within(const struct ts_renaming *r, uint32_t bytes) {
 }
 #endif
 
+static void note_moved(const struct network *n, const struct ts_renaming *r,
+                       struct ts_parts *p) {
+  for (uint32_t i = 0; i < p->n; i++) {
+    const bool moves = r->part[i] != i;
+    if (i < p->first_condition)
+      p->move_fair_process |= moves && !n->actor[i].process->is_exempt;
+    else if (i < p->first_pair)
+      p->move_condition |= moves;
+    else if (i < p->first_state)
+      p->move_pair |= moves;
+    else
+      p->move_state |= moves;
+  }
+}
+
+/* Adds the members of the class to the group. */
+static struct ts_class make_class(struct encoding *e, const struct class *c,
+                                  struct ts_group *out, const char **name) {
+  struct network *n = e->network;
+  struct ts_renaming *renaming = ARENA_ARRAY(n->model->arena, c->n, struct ts_renaming);
+  struct ts_class class = {
+      .first = out->n_members, .n = c->n, .is_ring = c->is_ring, .renaming = renaming};
+  families_name(e, c, &class, name + out->n_members);
+  out->n_members += c->n;
+  for (uint32_t k = 0; k + 1 < c->n; k++) {
+    terms_spend(&n->terms, n->n_cells + (uint64_t)e->graph.n / 4);
+    renaming[k] = make_renaming(e, c->map[k]);
+    assert(stays_within(&renaming[k], n->shape->max_bytes));
+    out->hash = hash_renaming(out->hash, &renaming[k]);
+    note_moved(n, &renaming[k], &out->parts);
+  }
+  class.swap = make_swaps(e, c, renaming);
+  if (class.swap != NULL)
+    out->hash = graph_mix(out->hash, c->n);
+  return class;
+}
+
 struct ts_group *group_tables(struct group *g) {
   assert(g->class.n > 0 && g->encoding.network->n_actors <= TS_MAX_MEMBERS);
   const struct network *n = g->encoding.network;
@@ -301,32 +370,21 @@ struct ts_group *group_tables(struct group *g) {
   struct ts_group *out = ARENA_NEW(m->arena, struct ts_group);
   struct ts_class *class = ARENA_ARRAY(m->arena, g->class.n, struct ts_class);
   struct ts_replica *process = ARENA_ARRAY(m->arena, n->n_actors, struct ts_replica);
-  const char **name = ARENA_ARRAY(m->arena, n->n_actors, const char *);
+  const char **name = ARENA_ARRAY(m->arena, TS_MAX_MEMBERS, const char *);
   *out = (struct ts_group){.n_classes = g->class.n,
                            .has_copies = true,
                            .class = class,
                            .name = name,
+                           .parts = g->encoding.parts,
                            .n_processes = n->n_actors,
                            .process = process,
                            .hash = TS_SYMMETRY_VERSION};
+  out->parts.n = g->encoding.of_part.n;
   if (m->has_instances && m->live_varies)
     out->live = group_place(n, m->live_slot);
   for (uint32_t i = 0; i < n->n_actors; i++)
     process[i] = make_replica(n, &n->actor[i]);
-  for (uint32_t i = 0; i < g->class.n; i++) {
-    const struct class *c = &g->class.at[i];
-    struct ts_renaming *renaming = ARENA_ARRAY(m->arena, c->n, struct ts_renaming);
-    class[i] = (struct ts_class){out->n_members, c->n, c->is_ring, renaming};
-    for (uint32_t k = 0; k < c->n; k++) {
-      const struct actor *a = &n->actor[c->member[k]];
-      name[out->n_members++] = n->shape->variable[n->shape->slot[a->location].variable].name;
-      out->has_fair_member |= !a->process->is_exempt;
-    }
-    for (uint32_t k = 0; k + 1 < c->n; k++) {
-      renaming[k] = make_renaming(&g->encoding, c->map[k]);
-      assert(stays_within(&renaming[k], n->shape->max_bytes));
-      out->hash = hash_renaming(out->hash, &renaming[k]);
-    }
-  }
+  for (uint32_t i = 0; i < g->class.n; i++)
+    class[i] = make_class(&g->encoding, &g->class.at[i], out, name);
   return out;
 }

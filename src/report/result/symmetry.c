@@ -59,8 +59,12 @@ void symmetry_print(const struct ts_group *g, FILE *out) {
     return;
   }
   for (uint32_t i = 0; i < g->n_classes; i++) {
-    fprintf(out, "%s%s of ", i > 0 ? " and " : "", kind_of(&g->class[i]));
-    print_members(g->name + g->class[i].first, g->class[i].n, out);
+    const struct ts_class *c = &g->class[i];
+    fprintf(out, "%s%s of %s", i > 0 ? " and " : "", kind_of(c),
+            c->values_of != NULL ? "the values " : "");
+    print_members(g->name + c->first, c->n, out);
+    if (c->values_of != NULL)
+      fprintf(out, " of %s", c->values_of);
   }
   const double order = symmetry_order(g);
   if (order < 1e15)
@@ -76,6 +80,14 @@ static void write_obstacle(const struct ts_obstacle *o, struct json *json) {
   json_close_object(json);
 }
 
+static void write_names(struct json *json, const char *key, const char *const *name,
+                        uint32_t n) {
+  json_open_array(json, key, true);
+  for (uint32_t i = 0; i < n; i++)
+    json_put_string(json, NULL, name[i]);
+  json_close_array(json);
+}
+
 void symmetry_write(const struct ts_group *g, struct json *json) {
   const bool is_applied = symmetry_is_applied(g);
   const double order = is_applied ? symmetry_order(g) : 1;
@@ -87,12 +99,15 @@ void symmetry_write(const struct ts_group *g, struct json *json) {
     json_put_real(json, "order", MIN_OF(order, 1e300));
   json_open_array(json, "classes", true);
   for (uint32_t i = 0; is_applied && i < g->n_classes; i++) {
+    const struct ts_class *c = &g->class[i];
     json_open_object(json, NULL, true);
-    json_put_string(json, "kind", kind_of(&g->class[i]));
-    json_open_array(json, "processes", true);
-    for (uint32_t k = 0; k < g->class[i].n; k++)
-      json_put_string(json, NULL, g->name[g->class[i].first + k]);
-    json_close_array(json);
+    json_put_string(json, "kind", kind_of(c));
+    write_names(json, "processes", g->name + c->first, c->is_data ? 0 : c->n);
+    write_names(json, "data", g->name + c->first, c->is_data ? c->n : 0);
+    if (c->values_of != NULL)
+      json_put_string(json, "values_of", c->values_of);
+    else
+      json_put_null(json, "values_of");
     json_close_object(json);
   }
   json_close_array(json);

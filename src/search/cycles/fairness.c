@@ -12,9 +12,14 @@
  * Strong fairness and pairs: if a goal is not met within the component, no state that makes it
  * due is on a fair cycle. Those states are removed, and the rest is decomposed into components
  * again (Emerson and Lei 1987).
+ *
+ * Symmetry: each arc renames the goals, so a component has no one set of them. Each state gets
+ * its own, in its own names, by spreading those of all states along the arcs. See "Symmetry
+ * under fairness" in src/ir/PROOFS.md.
  */
 #include "search/cycles/fairness.h"
 
+#include "search/polling.h"
 #include "ts/movers.h"
 
 #include "base/array.h"
@@ -41,12 +46,15 @@ struct fair {
   bool has_strong;
   uint8_t *bit; /* [component of the state vector]: its goal bit, or NO_BIT */
   struct movers *movers;
+  struct goal_maps *maps; /* NULL unless the search renames goals */
   uint64_t taken[CONDITION_WORDS], enabled[CONDITION_WORDS]; /* by the last event or state */
   uint64_t cached, cached_enabled; /* a state of the region, and the conditions enabled in it */
   /* The region as a graph, for strong fairness and pairs: */
   uint64_t n;
   struct arc *arc;
   uint64_t n_arcs, arcs_capacity;
+  uint32_t *map; /* [arc]: its renaming, if there are `maps` */
+  uint64_t maps_capacity;
   uint64_t *first;     /* [state]: its first arc */
   uint64_t *due, *met; /* [state]: sets of goals; each of its events meets the latter */
   uint8_t *outside;
@@ -72,7 +80,11 @@ uint32_t fair_conditions(const struct search *s) {
 }
 
 bool fair_is_simple(const struct fair *f) {
-  return f->words == 1 && !f->has_strong;
+  return f->words == 1 && !f->has_strong && f->maps == NULL;
+}
+
+struct goal_maps *fair_maps(const struct fair *f) {
+  return f->maps;
 }
 
 uint64_t fair_goals(const struct fair *f) {
@@ -194,18 +206,16 @@ bool fair_disabled_among(struct fair *f, const struct ts_edge *edge, uint32_t n,
 
 /* The goals that an event meets: its marks, the conditions that it takes, the weak ones that
  * are disabled, and the pairs that its state responds to. */
-static uint64_t goals_of(void *context, uint32_t word, uint64_t i, const uint8_t *row,
-                         uint32_t length, const struct ts_edge *edge) {
+static void goals_of(void *context, uint64_t i, const uint8_t *row, uint32_t length,
+                     const struct ts_edge *edge, uint64_t *met) {
   struct fair *f = context;
   const struct ts *ts = f->worker->search->ts;
-  if (word >= f->pair_word)
-    return f->met[i * f->words + word];
   (void)fair_event(f, row, length, edge->event);
-  const uint64_t taken = f->taken[word];
-  if (word != 0)
-    return f->met[i * f->words + word] | taken;
-  return ts_code(ts)->marks(ts, row, length, edge->event) | taken |
-         (f->weak[0] != 0 ? f->weak[0] & fair_disabled(f, i, row, length) : 0);
+  for (uint32_t word = 0; word < f->words; word++)
+    met[word] = (word < f->pair_word ? f->taken[word] : 0) |
+                (word > 0 ? f->met[i * f->words + word] : 0);
+  met[0] |= ts_code(ts)->marks(ts, row, length, edge->event) |
+            (f->weak[0] != 0 ? f->weak[0] & fair_disabled(f, i, row, length) : 0);
 }
 
 /* ---- weak ---- */
@@ -239,14 +249,23 @@ uint64_t fair_collect(struct fair *f, struct region *r, uint64_t from, uint64_t 
 
 /* ---- the region as a graph ---- */
 
-static bool push_arc(struct fair *f, struct arc arc) {
+static bool push_arc(struct fair *f, struct arc arc, uint32_t map) {
+  struct budget *budget = f->worker->search->budget;
   if (f->n_arcs == f->arcs_capacity) {
-    struct arc *more = array_grow(f->worker->search->budget, BUDGET_OTHER, f->arc,
-                                  &f->arcs_capacity, sizeof *more);
+    struct arc *more =
+        array_grow(budget, BUDGET_OTHER, f->arc, &f->arcs_capacity, sizeof *more);
     if (more == NULL)
       return false;
     f->arc = more;
   }
+  if (f->maps != NULL && f->n_arcs == f->maps_capacity) {
+    uint32_t *more = array_grow(budget, BUDGET_OTHER, f->map, &f->maps_capacity, sizeof *more);
+    if (more == NULL)
+      return false;
+    f->map = more;
+  }
+  if (f->maps != NULL)
+    f->map[f->n_arcs] = map;
   f->arc[f->n_arcs++] = arc;
   return true;
 }
@@ -254,7 +273,8 @@ static bool push_arc(struct fair *f, struct arc arc) {
 /* It collects the conditions that the state enables in its `due`. */
 static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *row,
                     uint32_t length, const struct ts_edge *edge) {
-  struct fair *f = context;
+  const struct region *r = context;
+  struct fair *f = r->goal_context;
   uint64_t met[FAIR_WORDS];
   fair_event_goals(f, row, length, edge->event, met, f->due + from * f->words);
   if (to == REGION_NONE)
@@ -263,11 +283,11 @@ static bool add_arc(void *context, uint64_t from, uint64_t to, const uint8_t *ro
   struct arc arc = {(uint32_t)to, 0, met[0]};
   for (uint32_t word = 1; word < f->pair_word; word++)
     for (uint64_t rest = f->taken[word]; rest != 0; rest &= rest - 1) {
-      if (arc.goal != 0 && !push_arc(f, arc))
+      if (arc.goal != 0 && !push_arc(f, arc, r->map))
         return false;
       arc.goal = 64 * word + (uint32_t)__builtin_ctzll(rest);
     }
-  return push_arc(f, arc);
+  return push_arc(f, arc, r->map);
 }
 
 static size_t goals_bytes(const struct fair *f, uint64_t n) {
@@ -303,7 +323,7 @@ static bool make_graph(struct fair *f, struct region *r) {
   memset(f->outside, 0, f->n + 1);
   for (uint64_t i = 0; i < f->n; i++) {
     f->first[i] = f->n_arcs;
-    if (!region_expand(r, i, add_arc, f))
+    if (!region_expand(r, i, add_arc, r))
       return false;
     set_conditions(f, f->due + i * f->words, f->met + i * f->words);
   }
@@ -318,8 +338,12 @@ void fair_release(struct fair *f, struct region *r) {
   budget_free(budget, BUDGET_OTHER, f->met, goals_bytes(f, f->n));
   budget_free(budget, BUDGET_OTHER, f->outside, f->n + 1);
   array_free(budget, BUDGET_OTHER, f->arc, f->arcs_capacity * sizeof *f->arc);
+  array_free(budget, BUDGET_OTHER, f->map, f->maps_capacity * sizeof *f->map);
+  if (f->maps != NULL)
+    goal_maps_trim(f->maps);
   f->arc = NULL;
-  f->arcs_capacity = 0;
+  f->map = NULL;
+  f->arcs_capacity = f->maps_capacity = 0;
   f->first = f->due = f->met = NULL;
   f->outside = NULL;
   r->goals = NULL;
@@ -346,18 +370,76 @@ static bool is_met(const struct fair *f, const uint64_t *due, const uint64_t *me
   return true;
 }
 
-/* By sub-component: the goals that are due and met within it. One without an arc meets no mark.
- */
+/* The goals that are due and met within each sub-component. One without an arc meets no mark.
+ * There is a set for each sub-component or, if goals are renamed, for each state. */
 struct summary {
   uint64_t *due, *met;
 };
 
-/* p->part[i] is the sub-component of state i, or 0 if it was removed. */
-static void summarise(const struct fair *f, const struct scc_cut *p, struct summary of) {
-  memset(of.due, 0, goals_bytes(f, p->parts));
-  memset(of.met, 0, goals_bytes(f, p->parts));
+/* Where the sets for a state begin. p->part[i] is its sub-component, or 0 if it was removed. */
+static uint64_t set_of(const struct fair *f, const struct scc_cut *p, uint64_t i) {
+  return (f->maps != NULL ? i : p->part[i]) * f->words;
+}
+
+/* The states with goals that have yet to cross their arcs. */
+struct spreading {
+  uint64_t *fresh; /* [state]: those goals; a state that has some is in the queue */
+  uint32_t *queue; /* a ring with space for all states */
+  uint64_t taken, added;
+};
+
+/* Adds goals to the set of state i, and queues those that are new there. */
+static void bring(const struct fair *f, struct spreading *s, uint64_t *set, uint32_t i,
+                  const uint64_t *goals) {
+  uint64_t *fresh = s->fresh + (uint64_t)i * f->words, waiting = 0, added = 0;
+  for (uint32_t word = 0; word < f->words; word++) {
+    const uint64_t more = goals[word] & ~set[word];
+    waiting |= fresh[word];
+    added |= more;
+    fresh[word] |= more;
+    set[word] |= more;
+  }
+  if (waiting == 0 && added != 0)
+    s->queue[s->added++ % f->n] = i;
+}
+
+/* Carries the goals of each state along the arcs within its sub-component, until no state gets
+ * a new one. Each goal crosses an arc at most once. Those that every state has, `common`, need
+ * not. False if memory ran out or the search must end. */
+static bool spread(struct fair *f, const struct scc_cut *p, uint64_t *sets,
+                   const uint64_t *common) {
+  const size_t bytes = goals_bytes(f, f->n) + f->n * sizeof(uint32_t);
+  struct spreading s = {.fresh = budget_alloc(p->budget, BUDGET_OTHER, bytes)};
+  uint64_t goals[FAIR_WORDS], image[FAIR_WORDS];
+  if (s.fresh == NULL)
+    return false;
+  s.queue = (uint32_t *)(s.fresh + (f->n + 1) * f->words);
+  for (uint32_t i = 0; i < f->n; i++) {
+    uint64_t *set = sets + set_of(f, p, i);
+    memcpy(goals, set, f->words * sizeof *set);
+    memcpy(set, common, f->words * sizeof *set);
+    bring(f, &s, set, i, goals);
+  }
+  while (s.taken < s.added && !f->worker->search->stop) {
+    const uint64_t i = s.queue[s.taken++ % f->n];
+    memcpy(goals, s.fresh + i * f->words, f->words * sizeof *goals);
+    memset(s.fresh + i * f->words, 0, f->words * sizeof *goals);
+    for (uint64_t a = f->first[i]; a < f->first[i + 1]; a++)
+      if (p->part[f->arc[a].to] == p->part[i]) {
+        goal_maps_apply(f->maps, f->map[a], goals, image);
+        bring(f, &s, sets + set_of(f, p, f->arc[a].to), f->arc[a].to, image);
+      }
+    if (++f->worker->clock.work >= f->worker->clock.next)
+      worker_check_limits(f->worker);
+  }
+  budget_free(p->budget, BUDGET_OTHER, s.fresh, bytes);
+  return s.taken == s.added;
+}
+
+/* The sets must be empty. Fails like spread(). */
+static bool summarise(struct fair *f, const struct scc_cut *p, struct summary of) {
   for (uint64_t i = 0; i < f->n; i++) {
-    const uint64_t at = p->part[i] * f->words;
+    const uint64_t at = set_of(f, p, i);
     if (p->part[i] == 0)
       continue;
     bits_unite(f->words, of.due + at, f->due + i * f->words);
@@ -369,13 +451,17 @@ static void summarise(const struct fair *f, const struct scc_cut *p, struct summ
           bits_set(of.met + at, f->arc[a].goal);
       }
   }
+  if (f->maps == NULL)
+    return true;
+  uint64_t none[FAIR_WORDS] = {0}, always_due[FAIR_WORDS] = {all_marks(f)};
+  bits_unite(f->pair_word, always_due, f->weak);
+  return spread(f, p, of.met, none) && spread(f, p, of.due, always_due);
 }
 
 /* A state of a sub-component with a fair accepting cycle, or REGION_NONE. */
 static uint64_t fair_state(const struct fair *f, const struct scc_cut *p, struct summary of) {
   for (uint64_t i = 0; i < f->n; i++)
-    if (p->part[i] != 0 &&
-        is_met(f, of.due + p->part[i] * f->words, of.met + p->part[i] * f->words))
+    if (p->part[i] != 0 && is_met(f, of.due + set_of(f, p, i), of.met + set_of(f, p, i)))
       return i;
   return REGION_NONE;
 }
@@ -385,8 +471,7 @@ static uint64_t fair_state(const struct fair *f, const struct scc_cut *p, struct
 static bool remove_unfair(const struct fair *f, struct scc_cut *p, struct summary of) {
   bool any = false;
   for (uint64_t i = 0; i < f->n; i++) {
-    p->part[i] =
-        p->part[i] != 0 && is_met(f, f->due + i * f->words, of.met + p->part[i] * f->words);
+    p->part[i] = p->part[i] != 0 && is_met(f, f->due + i * f->words, of.met + set_of(f, p, i));
     any |= p->part[i] != 0;
   }
   p->parts = 1;
@@ -396,20 +481,20 @@ static bool remove_unfair(const struct fair *f, struct scc_cut *p, struct summar
 /* Each round takes linear time, and leaves one goal fewer due in every part that remains. */
 static bool find_part(struct fair *f, struct scc_cut *p, struct fair_cycle *cycle) {
   for (;;) {
-    const size_t bytes = goals_bytes(f, p->parts);
+    const size_t bytes = goals_bytes(f, f->maps != NULL ? f->n : p->parts);
     uint64_t *sets = budget_alloc(p->budget, BUDGET_OTHER, 2 * bytes);
     f->failed = sets == NULL;
     if (f->failed)
       return false;
     const struct summary of = {sets, sets + bytes / sizeof *sets};
-    summarise(f, p, of);
-    cycle->start = fair_state(f, p, of);
+    f->failed = !summarise(f, p, of);
+    cycle->start = f->failed ? REGION_NONE : fair_state(f, p, of);
     const bool found = cycle->start != REGION_NONE;
     if (found)
-      memcpy(cycle->goals, of.due + p->part[cycle->start] * f->words, f->words * sizeof *sets);
-    const bool continues = !found && remove_unfair(f, p, of);
+      memcpy(cycle->goals, of.due + set_of(f, p, cycle->start), f->words * sizeof *sets);
+    const bool continues = !f->failed && !found && remove_unfair(f, p, of);
     budget_free(p->budget, BUDGET_OTHER, sets, 2 * bytes);
-    f->failed = continues && !cut_into_sccs(p, 1);
+    f->failed |= continues && !cut_into_sccs(p, 1);
     if (!continues || f->failed)
       return found;
   }
@@ -436,8 +521,9 @@ static bool decompose(struct fair *f, struct fair_cycle *cycle) {
 
 /* ---- interface ---- */
 
-/* The pairs alone often decide, which saves building the graph: if the region meets all that it
- * triggers, or if each state triggers one that it does not meet. */
+/* Unless goals are renamed, the pairs alone often decide, which saves building the graph: if
+ * the region meets all that it triggers, or if each state triggers one that it does not meet.
+ */
 static bool has_fair_cycle(struct fair *f, struct region *r, struct fair_cycle *cycle) {
   uint64_t met[FAIR_WORDS] = {fair_goals(f)}, n_kept = 0;
   f->failed = !read_states(f, r);
@@ -449,7 +535,8 @@ static bool has_fair_cycle(struct fair *f, struct region *r, struct fair_cycle *
   }
   for (uint64_t i = 0; i < f->n; i++)
     n_kept += is_met(f, f->due + i * f->words, met) ? 1 : 0;
-  if (n_kept == 0 || (n_kept == f->n && !f->has_strong && f->pair_word == 1))
+  if (f->maps == NULL &&
+      (n_kept == 0 || (n_kept == f->n && !f->has_strong && f->pair_word == 1)))
     return n_kept > 0;
   f->failed = !make_graph(f, r);
   return !f->failed && decompose(f, cycle);
@@ -459,12 +546,13 @@ bool fair_find_cycle(struct fair *f, struct region *r, struct fair_cycle *cycle)
   *cycle = (struct fair_cycle){.goals = {fair_goals(f)}, .words = f->words};
   f->cached = REGION_NONE;
   f->failed = false;
+  r->goal_context = f;
+  assert(r->maps == f->maps);
   const bool found = fair_is_simple(f) || has_fair_cycle(f, r, cycle);
   r->stopped |= f->failed;
   if (!found)
     return false;
   r->goals = goals_of;
-  r->goal_context = f;
   r->outside = f->outside;
   return true;
 }
@@ -476,6 +564,7 @@ void fair_close(struct fair *f) {
   const struct ts_shape *shape = f->worker->search->shape;
   budget_free(budget, BUDGET_OTHER, f->bit, shape->n_components + (size_t)1);
   movers_close(f->movers);
+  goal_maps_close(f->maps);
   budget_free(budget, BUDGET_OTHER, f, sizeof *f);
 }
 
@@ -484,6 +573,24 @@ static void add_condition(struct fair *f, bool is_strong) {
   if (!is_strong)
     bits_set(f->weak, f->n_marks + f->n_conditions);
   f->n_conditions++;
+}
+
+/* False if memory ran out. */
+static bool open_maps(struct fair *f, const struct ts_group *g) {
+  const struct ts_parts *parts = &g->parts;
+  f->maps = goal_maps_open(g, f->words, f->worker->search->budget);
+  if (f->maps == NULL)
+    return false;
+  for (uint32_t i = 0; i < g->n_processes; i++) {
+    const uint8_t bit = f->bit[1 + g->process[i].component]; /* after the claim's component */
+    if (bit != NO_BIT)
+      goal_maps_link(f->maps, bit, i);
+  }
+  for (uint32_t i = parts->first_condition; i < parts->first_pair; i++)
+    goal_maps_link(f->maps, f->n_marks + i - parts->first_condition, i);
+  for (uint32_t i = parts->first_pair; i < parts->first_state; i++)
+    goal_maps_link(f->maps, 64 * f->pair_word + i - parts->first_pair, i);
+  return true;
 }
 
 struct fair *fair_open(struct worker *w, int32_t (*tick)(void *)) {
@@ -517,5 +624,8 @@ struct fair *fair_open(struct worker *w, int32_t (*tick)(void *)) {
     add_condition(f, f->stated->condition[i].is_strong);
   f->pair_word = BITS_WORDS(f->n_marks + f->n_conditions);
   f->words = f->pair_word + BITS_WORDS(search_n_pairs(w->search));
-  return f;
+  if (!search_renames_goals(w->search) || open_maps(f, shape->renamings))
+    return f;
+  fair_close(f);
+  return NULL;
 }

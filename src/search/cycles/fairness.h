@@ -10,6 +10,9 @@
  * makes some goals *due*: marks and weak conditions always, the strong conditions that it
  * enables, and the pairs that it triggers. A cycle is fair and accepting if it meets every goal
  * that is due in one of its states.
+ *
+ * Under symmetry, the sets of two states cannot be compared if the search renames goals. Only
+ * fair_find_cycle() then says anything about more than one state.
  */
 #ifndef CAIRN_SEARCH_CYCLES_FAIRNESS_H
 #define CAIRN_SEARCH_CYCLES_FAIRNESS_H
@@ -21,8 +24,7 @@ struct fair;
 
 /* The goals of the first word, and the limit on marks and processes together. */
 #define FAIR_GOALS 64u
-/* The most words of a set of goals. */
-#define FAIR_WORDS (1 + BITS_WORDS(TS_MAX_FAIR_CONDITIONS) + BITS_WORDS(CLAIM_PREMISES))
+#define FAIR_WORDS REGION_WORDS
 
 /* The number of processes to which --fairness applies. */
 uint32_t fair_processes(const struct ts_shape *);
@@ -33,8 +35,10 @@ uint32_t fair_conditions(const struct search *);
  */
 struct fair *fair_open(struct worker *, int32_t (*tick)(void *worker));
 void fair_close(struct fair *);
-/* True if all goals are in the first word, and no condition is strong. */
+/* True if all goals are in the first word, no condition is strong, and none is renamed. */
 bool fair_is_simple(const struct fair *);
+/* For struct region; NULL unless the search renames goals. */
+struct goal_maps *fair_maps(const struct fair *);
 
 /* The next functions deal with whole sets of goals, which have this many words. */
 uint32_t fair_words(const struct fair *);
@@ -77,9 +81,9 @@ struct fair_cycle {
   uint32_t words;
 };
 
-/* True if the region, which must be strongly connected and meet all of fair_goals(), has a fair
- * accepting cycle. It then sets the region's `goals` and `outside` for region_cycle(). If
- * memory runs out, it stops the region and returns false. */
+/* True if the region has a fair accepting cycle. It must be strongly connected and, unless
+ * goals are renamed, meet all of fair_goals(). It then sets the region's `goals` and `outside`
+ * for region_cycle(). If memory runs out, it stops the region and returns false. */
 bool fair_find_cycle(struct fair *, struct region *, struct fair_cycle *);
 /* Frees what fair_find_cycle() allocated, and resets those members of the region. */
 void fair_release(struct fair *, struct region *);

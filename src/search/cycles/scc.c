@@ -21,6 +21,9 @@
  * has a weakly fair cycle. Whether it has a strongly fair one, or one that meets the claim's
  * pairs, is decided when it is complete, and whenever the number of states has doubled. At each
  * doubling, the components with all marks are also probed (round_robin.h).
+ *
+ * If a symmetry renames the goals, those of two states cannot be united. Roots then hold only
+ * marks, no state is surveyed or probed, and all fairness is decided like strong fairness.
  */
 #include "search/engine.h"
 
@@ -67,13 +70,14 @@ struct scc {
   struct worker *worker;
   const struct ts *ts;
   struct frontier_listener listener;
-  uint64_t marks, goals;   /* the full sets; without fairness they are equal */
+  uint64_t marks, goals;   /* the full sets; they are equal unless roots hold conditions */
   struct number_list live; /* refs of the live states */
   struct number_list path; /* numbers of the states on the stack */
   struct root *root;
   uint64_t n_roots, roots_capacity;
   struct fair *fair; /* NULL without fairness and pairs */
   bool is_early;     /* fairness is checked before a component is complete */
+  bool surveys;      /* roots hold conditions too */
   bool is_unfired;   /* no event of the top state has been fired */
   struct region region;
   uint64_t base; /* the number of the region's first state */
@@ -272,7 +276,7 @@ static void check_early(struct scc *d) {
   const struct search *s = d->worker->search;
   const struct ts_fairness *stated = ts_assumed_fairness(s->shape);
   const bool fits = stated == NULL || s->shape->n_marks + stated->n_conditions <= FAIR_GOALS;
-  if (search_assumes_fairness(s) && fits && s->options->limit.depth == 0 &&
+  if (d->surveys && search_assumes_fairness(s) && fits && s->options->limit.depth == 0 &&
       d->ts->stateful == NULL && d->ts->memory == NULL)
     probe(d);
 }
@@ -331,7 +335,8 @@ static bool join(struct scc *d, const struct open *top, const struct rows *rows,
   are_surveyed &= is_surveyed(root);
   const bool had = has_cycle_with(root, d->goals);
   goals |= root->goals;
-  const bool surveys = !are_surveyed && d->is_early && (goals & d->marks) == d->marks;
+  const bool surveys =
+      d->surveys && !are_surveyed && d->is_early && (goals & d->marks) == d->marks;
   root->goals = surveys ? survey(d, root, goals) : goals;
   root->stage = surveys || are_surveyed ? ROOT_SURVEYED : ROOT_CYCLIC;
   d->n_roots = (uint64_t)(root - d->root) + 1;
@@ -357,7 +362,7 @@ static bool left(void *context, const struct open *top) {
   (void)top;
   if (d->path.at[d->path.n - 1] == root->number) {
     if (d->fair != NULL && has_cycle_with(root, d->marks)) {
-      root->goals = survey(d, root, root->goals);
+      root->goals = d->surveys ? survey(d, root, root->goals) : root->goals;
       fine = !has_cycle_with(root, d->goals) || check_component(d, root);
     }
     d->n_roots--;
@@ -399,20 +404,20 @@ static bool open_scc(struct worker *w) {
   d->region.ref = region_ref;
   d->region.index = region_index;
   w->listener = &d->listener;
-  if (!region_open(&d->region, w))
-    return false;
   if (!search_needs_fair_cycle(s))
-    return true;
+    return region_open(&d->region, w);
   d->fair = fair_open(w, worker_tick);
   if (d->fair == NULL)
     return false;
-  d->goals = fair_goals(d->fair);
+  d->region.maps = fair_maps(d->fair);
+  d->surveys = d->region.maps == NULL;
+  d->goals = d->surveys ? fair_goals(d->fair) : d->marks;
   /* keep_going counts one error per complete component */
   d->is_early = !s->options->keep_going;
-  if (d->is_early && fair_conditions(s) > 0 && s->shape->claim_scc != NULL)
+  if (d->surveys && d->is_early && fair_conditions(s) > 0 && s->shape->claim_scc != NULL)
     watches_add(&w->watches,
                 (struct watch){.events = WATCH_FIRED, .context = d, .fired = fired});
-  return true;
+  return region_open(&d->region, w);
 }
 
 static bool serialize_scc(struct worker *w, struct sink *sink) {
@@ -442,8 +447,8 @@ static bool state_migrated(struct worker *w, const struct engine_migrated *state
 const struct engine engine_scc = {
     .name = "scc",
     .summary = "strongly connected components, in one depth-first search",
-    .needs =
-        ENGINE_ORDER | ENGINE_CYCLES | ENGINE_PATH | ENGINE_GETS | ENGINE_BITS | ENGINE_FAIR,
+    .needs = ENGINE_ORDER | ENGINE_CYCLES | ENGINE_PATH | ENGINE_GETS | ENGINE_BITS |
+             ENGINE_FAIR | ENGINE_RENAMES,
     .bits = 32,
     .open = open_scc,
     .close = close_scc,

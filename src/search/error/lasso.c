@@ -22,8 +22,8 @@ static void clear_inert(const struct ts_shape *shape, uint8_t *state) {
       memset(state + shape->slot[i].offset, 0, shape->slot[i].bytes);
 }
 
-/* True if the trail replays and its cycle closes with all marks and meets all pairs. Overwrites
- * the batch's rows. */
+/* True if the trail replays and its cycle closes with all marks and meets all pairs. Pairs that
+ * a symmetry renames are left to the replay of the real run. Overwrites the batch's rows. */
 static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
                       struct ts_batch *rows, bool ignores_inert) {
   if (ts->shape->n_marks == 0 || trail->n_cycle > trail->n_events)
@@ -31,6 +31,7 @@ static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
   const uint32_t n_stem = trail->n_events - trail->n_cycle;
   uint64_t missing = bits_lowest(ts->shape->n_marks);
   uint8_t *start = walk_row(rows, 0), *end = walk_row(rows, 1); /* of the cycle */
+  const struct ts_group *group = ts->shape->renamings;
   uint32_t start_length = 0;
   struct premise_tally tally = {{0}, {0}};
   struct search_walk walk;
@@ -39,7 +40,7 @@ static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
       return false;
     if (walk.edge != NULL && walk.n > n_stem) {
       missing &= ~ts_code(ts)->marks(ts, walk.before, walk.before_length, walk.edge->event);
-      if (ts->shape->product_of != NULL)
+      if (ts->shape->product_of != NULL && (group == NULL || !group->parts.move_pair))
         premises_read(ts, walk.state, walk.length, tally.triggered, tally.met);
     }
     if (walk.n == n_stem) {

@@ -158,15 +158,17 @@ static void improve_lasso(struct shorten *d) {
 }
 
 /* Keeps the cycle, and takes the best shortcut from the initial state to a state of the lasso.
- * If that is on the cycle, this is rotated to start there. */
+ * If that is on the cycle, this is rotated to start there. A cycle that renames goals keeps its
+ * start, since only from there does one round meet them all. */
 static void improve_stem(struct shorten *d) {
   struct search_trail *trail = d->trail;
   struct nearest_lasso lasso = {.event = d->event, .most = stem_length(d)};
   const struct ts_event *cycle = trail->event + stem_length(d);
   const uint32_t n = trail->n_cycle, stem = stem_length(d);
+  const uint32_t n_targets = search_renames_goals(d->search) ? stem + 1 : trail->n_events;
   uint32_t which;
   if (!find_lasso_states(d) ||
-      !nearest_stem(&d->around, d->state, trail->n_events, stem, &lasso, &which))
+      !nearest_stem(&d->around, d->state, n_targets, stem, &lasso, &which))
     return;
   for (; which < stem; which++)
     lasso.event[lasso.n++] = trail->event[which];
@@ -187,7 +189,8 @@ static bool explore_and_improve(struct shorten *d, enum roots roots, const uint6
       open_around(d, roots == INITIAL_STATE ? lasso_cost(d) : d->cost_left / ROUND_PART);
   a->skip = skip;
   a->first_pair = shape->n_marks + fair_conditions(d->search);
-  const bool fits = a->first_pair + search_n_pairs(d->search) <= FAIR_GOALS;
+  const bool fits = a->first_pair + search_n_pairs(d->search) <= FAIR_GOALS &&
+                    !search_renames_goals(d->search);
   if (is_fair && fits)
     a->fair = fair_open(a->worker, worker_tick_overdue);
   a->has_goals = !d->plain && fits && (!is_fair || a->fair != NULL);

@@ -3,7 +3,8 @@
  *
  * Renaming a state before or after taking its events must give the same set of states, and the
  * same kinds of fault. Both states must also agree on the properties, on being a valid
- * end, and on the claim's moves.
+ * end, and on the claim's moves. Under a claim with cycles, corresponding events must take and
+ * enable corresponding goals of fairness.
  *
  * A search expands only representatives, but reaches them through other renamings of a state.
  * So the renamings are tested on the expanded state, and then along a random product of them.
@@ -12,10 +13,12 @@
 
 #include "base/bits.h"
 #include "ts/check/checker.h"
+#include "ts/fairness.h"
 #include "ts/forward.h"
 #include "ts/list.h"
 #include "ts/product/claim_steps.h"
 #include "ts/product/invariant.h"
+#include "ts/symmetry_goals.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -30,13 +33,31 @@ struct symmetry_check {
   struct list own, renamed; /* the successors of s and of g(s) */
   struct list states;       /* rows for s, g(s) and a successor */
   struct list_poll poll;
+  struct movers *movers; /* NULL unless the renamings are to respect fairness */
   uint64_t random;
   struct symmetry_check_report report;
   char complaint[LENGTH];
 };
 
-/* True if each event of `a` has a counterpart in `b`. */
-static bool is_included(struct symmetry_check *c, const struct list *a, const struct list *b) {
+/* The events of a state, and the images of its parts; NULL for the state that was renamed to.
+ */
+struct side {
+  const struct list *events;
+  const uint8_t *state;
+  uint32_t length;
+  const uint32_t *image;
+};
+
+static uint64_t goals_of(const struct symmetry_check *c, struct side s, uint32_t i) {
+  const struct symmetry_event event = {c->movers, c->forward.inner->shape, s.state, s.length,
+                                       s.events->batch.edge[i].event};
+  return symmetry_hash_goals(c->group, event, s.image);
+}
+
+/* True if each event of one side has a counterpart in the other. */
+static bool is_included(struct symmetry_check *c, struct side one, struct side other,
+                        bool compares_goals) {
+  const struct list *a = one.events, *b = other.events;
   for (uint32_t i = 0; i < a->batch.n && !list_poll_stops(&c->poll, b->batch.n); i++) {
     const struct ts_edge *x = &a->batch.edge[i];
     bool is_found = false;
@@ -46,6 +67,8 @@ static bool is_included(struct symmetry_check *c, const struct list *a, const st
           x->kind == y->kind &&
           (x->kind == TS_MODEL_ERROR ||
            (x->length == y->length && memcmp(list_row(a, i), list_row(b, k), x->length) == 0));
+      is_found = is_found && (!compares_goals || x->kind == TS_MODEL_ERROR ||
+                              goals_of(c, one, i) == goals_of(c, other, k));
     }
     if (!is_found)
       return false;
@@ -71,15 +94,33 @@ static bool keeps_exchanged(const struct ts *ts, const uint8_t *state, uint32_t 
   return true;
 }
 
-/* True if the claim can do with letter b whatever it can do with letter a. */
-static bool has_moves(const struct claim *claim, uint64_t a, uint64_t b) {
-  for (uint32_t i = 0; i < claim->first[claim->n_states]; i++) {
-    const struct claim_edge *x = &claim->edge[i];
-    bool is_found = !product_edge_enabled(x, a);
-    for (uint32_t k = claim->first[x->from]; k < claim->first[x->from + 1] && !is_found; k++) {
-      const struct claim_edge *y = &claim->edge[k];
-      is_found = y->to == x->to && y->marks == x->marks && y->fault == x->fault &&
-                 y->change == x->change && product_edge_enabled(y, b);
+/* A claim, the letter that it reads, and the images of its states: state q is part first + q.
+ * `image` is NULL if they stay in place. */
+struct reader {
+  const struct claim *claim;
+  uint64_t letter;
+  uint32_t fault, first;
+  const uint32_t *image;
+};
+
+static uint32_t state_after(const struct reader *r, uint32_t state) {
+  return r->image == NULL ? state : r->image[r->first + state] - r->first;
+}
+
+/* True if b can do whatever a can, where the states of both are replaced by their images. */
+static bool has_moves(const struct reader *a, const struct reader *b) {
+  const struct claim *own = a->claim, *other = b->claim;
+  for (const struct claim_edge *x = own->edge; x < own->edge + own->first[own->n_states]; x++) {
+    bool is_found = !product_edge_enabled(x, a->letter);
+    uint32_t from = 0;
+    while (!is_found && state_after(b, from) != state_after(a, x->from))
+      from++;
+    for (uint32_t k = other->first[from]; k < other->first[from + 1] && !is_found; k++) {
+      const struct claim_edge *y = &other->edge[k];
+      is_found = state_after(b, y->to) == state_after(a, x->to) && y->marks == x->marks &&
+                 y->fault == x->fault && y->change == x->change &&
+                 (own->is_error == NULL || other->is_error[y->to] == own->is_error[x->to]) &&
+                 product_edge_enabled(y, b->letter);
     }
     if (!is_found)
       return false;
@@ -87,19 +128,51 @@ static bool has_moves(const struct claim *claim, uint64_t a, uint64_t b) {
   return true;
 }
 
-static bool has_same_moves(const struct ts *ts, const struct claim *claim, const uint8_t *state,
-                           const uint8_t *image, uint32_t length) {
-  uint32_t own_fault = TS_NONE, fault = TS_NONE;
+static struct reader read_state(const struct symmetry_check *c, const struct claim *claim,
+                                const uint8_t *state, uint32_t length) {
+  struct reader r = {.claim = claim};
+  r.letter = claim_letter(c->forward.inner, claim, state, length, &r.fault);
+  return r;
+}
+
+static bool has_same_moves(const struct reader *a, const struct reader *b) {
+  if (a->fault != TS_NONE || b->fault != TS_NONE)
+    return a->fault != TS_NONE && b->fault != TS_NONE;
+  return (a->claim == b->claim && a->image == NULL && a->letter == b->letter) ||
+         (has_moves(a, b) && has_moves(b, a));
+}
+
+/* True if the claim and its pairs do in the state what their images do in its image. */
+static bool keeps_claim(const struct symmetry_check *c, const struct ts_renaming *r,
+                        const uint8_t *state, const uint8_t *image, uint32_t length) {
+  const struct ts_parts *parts = &c->group->parts;
+  const struct claim *claim = c->claim;
   if (claim == NULL)
     return true;
-  for (uint32_t i = 0; i < claim->n_pairs; i++)
-    if (!has_same_moves(ts, &claim->premise[i], state, image, length))
+  for (uint32_t i = 0; i < claim->n_pairs; i++) {
+    const uint32_t k =
+        parts->move_pair ? r->part[parts->first_pair + i] - parts->first_pair : i;
+    const struct reader a = read_state(c, &claim->premise[i], state, length);
+    const struct reader b = read_state(c, &claim->premise[k], image, length);
+    if (!has_same_moves(&a, &b))
       return false;
-  const uint64_t a = claim_letter(ts, claim, state, length, &own_fault);
-  const uint64_t b = claim_letter(ts, claim, image, length, &fault);
-  if (own_fault != TS_NONE || fault != TS_NONE)
-    return own_fault != TS_NONE && fault != TS_NONE;
-  return a == b || (has_moves(claim, a, b) && has_moves(claim, b, a));
+  }
+  struct reader a = read_state(c, claim, state, length);
+  const struct reader b = read_state(c, claim, image, length);
+  a.first = symmetry_first_state(c->group, claim);
+  a.image = a.first == TS_NONE ? NULL : r->part;
+  return has_same_moves(&a, &b);
+}
+
+/* True if no weak condition is mapped to a strong one. */
+static bool keeps_strength(const struct symmetry_check *c, const struct ts_renaming *r) {
+  const struct ts_fairness *stated = c->forward.inner->shape->fairness;
+  const uint32_t first = c->group->parts.first_condition;
+  for (uint32_t i = first; i < c->group->parts.first_pair; i++)
+    if (stated->condition[i - first].is_strong !=
+        stated->condition[r->part[i] - first].is_strong)
+      return false;
+  return true;
 }
 
 /* True if the renaming keeps the value of a property of steps on each event in c->own. */
@@ -161,15 +234,22 @@ static const char *difference(struct symmetry_check *c, const struct ts_renaming
     forget_removals(own, length);
     forget_removals(&c->renamed.batch, length);
   }
-  if (!is_included(c, &c->own, &c->renamed) || !is_included(c, &c->renamed, &c->own))
-    return "the successors";
+  const struct side a = {&c->own, state, length, r->part},
+                    b = {&c->renamed, image, length, NULL};
+  const bool compares_goals = c->movers != NULL;
+  if (!is_included(c, a, b, compares_goals) || !is_included(c, b, a, compares_goals))
+    return is_included(c, a, b, false) && is_included(c, b, a, false)
+               ? "the conditions of fairness"
+               : "the successors";
+  if (!keeps_strength(c, r))
+    return "the conditions of fairness";
   if (count_violated(ts, state, length) != count_violated(ts, image, length) ||
       (c->claim == NULL &&
        keeps_exchanged(ts, state, length) != keeps_exchanged(ts, image, length)))
     return "the properties";
   if (own->n == 0 && ts_is_valid_end(ts, state, length) != ts_is_valid_end(ts, image, length))
     return "a valid end";
-  return has_same_moves(ts, c->claim, state, image, length) ? NULL : "the moves of the claim";
+  return keeps_claim(c, r, state, image, length) ? NULL : "the moves of the claim";
 }
 
 /* Tests renaming k of a class on the first row of c->states, and leaves the image in the
@@ -241,6 +321,8 @@ struct ts *symmetry_check_open(const struct ts *inner, const struct ts_group *gr
   bool fine = list_open(&c->own, inner->shape, LIST, budget);
   fine &= list_open(&c->renamed, inner->shape, LIST, budget);
   fine &= list_open(&c->states, inner->shape, 3, budget);
+  if (claim != NULL && group->parts.respect_fairness)
+    fine &= (c->movers = movers_open(inner, budget)) != NULL;
   c->own.poll = &c->poll;
   c->renamed.poll = &c->poll;
   if (fine)
@@ -260,6 +342,7 @@ void symmetry_check_close(struct ts *ts) {
   if (ts == NULL)
     return;
   struct symmetry_check *c = forward_of(ts);
+  movers_close(c->movers);
   list_free(&c->own);
   list_free(&c->renamed);
   list_free(&c->states);

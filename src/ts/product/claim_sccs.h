@@ -24,7 +24,10 @@ struct claim_scc {
   uint32_t marks; /* enum claim_scc_marks */
 };
 
-/* Returns an array by state of the claim, in the arena. NULL if the budget is exhausted. */
-const struct claim_scc *claim_sccs(struct arena *, struct budget *, const struct claim *);
+/* Returns an array by state of the claim, in the arena. NULL if the budget is exhausted. A
+ * cycle of representatives may pass through all SCCs that the group exchanges, so these get one
+ * id. The group may be NULL. */
+const struct claim_scc *claim_sccs(struct arena *, struct budget *, const struct claim *,
+                                   const struct ts_group *);
 
 #endif

@@ -14,6 +14,7 @@ struct product {
   const struct product_vars *vars; /* the claim's variables, or NULL */
   uint32_t max_edges;
   uint32_t stutter; /* the action number of the stutter step */
+  bool renames;     /* it renames the successors itself, and the quotient does not */
   uint32_t broken;  /* for a property of steps: the claim's error state */
 };
 

@@ -5,6 +5,7 @@
 #include "ts/fairness.h"
 #include "ts/product/next_state.h"
 #include "ts/product/shape.h"
+#include "ts/symmetry.h"
 
 /* Dividing the choice by max_edges removes the claim's edge from it. In the stutter step only
  * the claim moves. */
@@ -53,12 +54,14 @@ static struct product *make_product(struct arena *arena, const struct ts *system
                                     const struct claim *automaton, struct budget *budget) {
   struct product *p = ARENA_NEW(arena, struct product);
   const struct ts_code *code = ts_code(system);
+  const struct ts_group *group = system->shape->renamings;
   p->system = system;
   p->automaton = automaton;
   p->arena = arena;
   p->vars = product_vars(arena, system->shape, automaton);
   p->max_edges = product_max_edges(automaton);
   p->stutter = system->shape->n_actions;
+  p->renames = group != NULL && (automaton->is_of_steps || group->parts.move_state);
   while (automaton->is_of_steps && !automaton->is_error[p->broken])
     p->broken++;
   p->code =
@@ -75,7 +78,7 @@ static struct product *make_product(struct arena *arena, const struct ts *system
   if (automaton->goal != NULL)
     product_add_backward(p);
   p->ts.shape = product_shape(arena, system->shape, automaton, p->vars,
-                              claim_sccs(arena, budget, automaton));
+                              claim_sccs(arena, budget, automaton, group));
   p->ts.self = p;
   p->ts.stateful = system->stateful;
   p->ts.memory = system->memory;

@@ -75,6 +75,50 @@ static const struct claim_edge *edge_of(const struct product *p, uint32_t state,
   return &p->automaton->edge[p->automaton->first[state] + k];
 }
 
+/* ---- symmetry ---- */
+
+static void rename_claim(uint8_t *row, uint32_t state) {
+  const uint8_t stopped = row[STOPPED_BYTE] & STOPPED_BIT;
+  put_claim(row, state);
+  row[STOPPED_BYTE] |= stopped;
+}
+
+/* The mask of changed components moves up by one bit, because the claim is component 0. Bit 63
+ * covers all later components, and so stays set. */
+static inline uint64_t product_changes(uint64_t of_system, bool has_claim_moved) {
+  return of_system << 1 | (of_system & UINT64_C(1) << 63) | has_claim_moved;
+}
+
+uint64_t ts_product_represent(const struct ts_group *group, const struct claim *claim,
+                              uint8_t *state, uint32_t length, uint8_t *who) {
+  const uint32_t first = symmetry_first_state(group, claim), at = ts_product_state(state);
+  uint32_t part = first + at;
+  const uint64_t changed =
+      symmetry_represent(group, state + PRODUCT_BYTES, length - PRODUCT_BYTES,
+                         first == TS_NONE ? NULL : &part, who);
+  rename_claim(state, part - first);
+  return product_changes(changed, part - first != at);
+}
+
+void ts_product_rename(const struct ts_shape *product, struct ts_batch *batch, uint32_t i,
+                       uint8_t *who) {
+  struct ts_edge *edge = &batch->edge[i];
+  if (edge->kind == TS_MODEL_ERROR || edge->event.action + 1 == product->n_actions)
+    return;
+  edge->changed |= ts_product_represent(product->renamings, product->product_of,
+                                        batch->rows + i * batch->stride, edge->length, who);
+  if (batch->effort != NULL)
+    batch->effort->iterations += QUOTIENT_EFFORT;
+}
+
+void ts_product_arrange_claim(const struct ts_group *group, const struct claim *claim,
+                              uint8_t *state, const uint8_t *who) {
+  const uint32_t first = symmetry_first_state(group, claim);
+  uint32_t part = first + ts_product_state(state);
+  symmetry_arrange_parts(group, &part, first != TS_NONE, who);
+  rename_claim(state, part - first);
+}
+
 /* ---- the automaton's edges ---- */
 
 /* Writes the indices of the state's edges that the letter enables, and returns their number. */
@@ -117,8 +161,7 @@ static uint8_t *row_at(const struct expansion *s, uint32_t i) {
 }
 
 /* Turns free row i, which holds a successor of the system, into one of the product by edge k.
- * The mask of changed components moves up by one bit, because the claim is component 0; bit 63
- * covers all later components and so stays set. */
+ */
 static inline void finish_row(const struct expansion *s, uint32_t i, uint32_t k) {
   const struct product *p = s->p;
   const struct claim_edge *taken = &s->claim_edge[k];
@@ -141,8 +184,7 @@ static inline void finish_row(const struct expansion *s, uint32_t i, uint32_t k)
     product_vars_put(p->vars, s->paths->value[k], row + PRODUCT_BYTES);
     edge->changed |= p->vars->changed;
   }
-  edge->changed =
-      edge->changed << 1 | (edge->changed & UINT64_C(1) << 63) | (to != s->state_of_claim);
+  edge->changed = product_changes(edge->changed, to != s->state_of_claim);
 }
 
 /* Makes product row `to` from system row `from` and edge k, where from <= to. */
@@ -161,11 +203,12 @@ static inline struct ts_batch free_part(const struct expansion *s) {
   inner.edge += inner.n;
   inner.rows = row_at(s, 0) + PRODUCT_BYTES;
   inner.n = 0;
+  inner.keeps_names |= s->p->renames;
   return inner;
 }
 
-/* Tests a property of steps on the system's events, and then lets a quotient rename them. If
- * the claim does not wait, the source state has violated it already. */
+/* Tests a property of steps on the system's events, which are not renamed yet. If the claim
+ * does not wait, the source state has violated it already. */
 static void test_steps(const struct expansion *s, struct ts_batch *found) {
   const struct ts *system = s->p->system;
   const struct claim *claim = s->p->automaton;
@@ -182,8 +225,6 @@ static void test_steps(const struct expansion *s, struct ts_batch *found) {
     else
       *edge = (struct ts_edge){.event = edge->event, .kind = TS_MODEL_ERROR, .fault = fault};
   }
-  if (system->shape->renamings != NULL)
-    quotient_rename(system->shape->renamings, found, 0);
 }
 
 /* Lets the system write at most `max` successors to the free part of the batch, without adding
@@ -192,7 +233,6 @@ static int32_t system_successors(const struct expansion *s, struct ts_event *cur
                                  const uint64_t *skip, uint32_t max, uint32_t *found) {
   struct ts_batch inner = free_part(s);
   inner.capacity = max;
-  inner.keeps_names = s->p->automaton->is_of_steps;
   const int32_t status = s->code->successors(s->p->system, ts_product_system(s->state),
                                              s->length, cursor, skip, &inner);
   if (s->p->automaton->is_of_steps && status != TS_STOPPED)
@@ -378,6 +418,9 @@ static int32_t all_steps(const struct expansion *s, struct ts_event *cursor,
     return TS_DONE;
   if (cursor->action < s->p->stutter && !ts_product_has_stopped(s->state)) {
     const int32_t status = system_steps(s, cursor, skip, &any);
+    if (s->p->renames && status != TS_STOPPED && !s->out->keeps_names)
+      for (uint32_t i = first; i < s->out->n; i++)
+        ts_product_rename(s->p->ts.shape, s->out, i, NULL);
     if (status != TS_DONE)
       return status;
   }

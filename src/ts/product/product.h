@@ -49,6 +49,19 @@ bool ts_product_has_stopped(const uint8_t *state);
 /* Lets it go on, so that the state shows which events the system has. */
 void ts_product_undo_stop(uint8_t *state);
 
+/* For the product of a quotient (ts/quotient.h) with this claim: replaces a state by its
+ * representative, in which the claim's state is renamed too. Otherwise as symmetry_represent().
+ */
+uint64_t ts_product_represent(const struct ts_group *, const struct claim *, uint8_t *state,
+                              uint32_t length, uint8_t *who);
+/* Does that for successor i, as such a product does unless the batch `keeps_names`. A stutter
+ * step renames nothing. */
+void ts_product_rename(const struct ts_shape *product, struct ts_batch *, uint32_t i,
+                       uint8_t *who);
+/* Renames only the claim's state, as symmetry_arrange() does the system's. */
+void ts_product_arrange_claim(const struct ts_group *, const struct claim *, uint8_t *state,
+                              const uint8_t *who);
+
 /* The system of a product. */
 const struct ts *ts_product_model(const struct ts *product);
 /* True if the claim can enter an error state by reading the system's part of this state. */
