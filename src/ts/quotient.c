@@ -11,6 +11,7 @@
 #include "ts/events.h"
 #include "ts/forward.h"
 #include "ts/list.h"
+#include "ts/symmetry_keys.h"
 
 #include <string.h>
 
@@ -29,16 +30,19 @@ struct quotient {
 static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct quotient *q = forward_of(ts);
   const uint32_t length = ts_code(q->forward.inner)->initial(q->forward.inner, which, row);
-  symmetry_represent(q->group, row, length, NULL, NULL);
+  symmetry_represent(q->group, NULL, row, length, NULL, NULL);
   return length;
 }
 
-static void rename_rows(const struct ts_group *group, struct ts_batch *out, uint32_t first) {
+static void rename_rows(const struct ts_group *group, const uint8_t *state,
+                        struct ts_batch *out, uint32_t first) {
+  struct ts_origin origin;
+  symmetry_open_origin(&origin, group, state, out->n - first);
   for (uint32_t i = first; i < out->n; i++) {
     struct ts_edge *edge = &out->edge[i];
     if (edge->kind != TS_MODEL_ERROR)
-      edge->changed |=
-          symmetry_represent(group, out->rows + i * out->stride, edge->length, NULL, NULL);
+      edge->changed |= symmetry_represent(group, &origin, out->rows + i * out->stride,
+                                          edge->length, NULL, NULL);
   }
   if (out->effort != NULL)
     out->effort->iterations += (uint64_t)QUOTIENT_EFFORT * (out->n - first);
@@ -51,7 +55,7 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
   const uint32_t first = out->n;
   const int32_t status = ts_code(inner)->successors(inner, state, length, cursor, skip, out);
   if (status != TS_STOPPED && !out->keeps_names)
-    rename_rows(q->group, out, first);
+    rename_rows(q->group, state, out, first);
   return status;
 }
 

@@ -132,9 +132,6 @@ struct ts_feature {
   const uint32_t *term;
 };
 
-/* Sets the shortcut of a feature that has a role. `term` has space for n terms. */
-void symmetry_tabulate(struct ts_feature *, const struct ts_role *, uint32_t *term, uint32_t n);
-
 /* ---- groups ---- */
 
 struct ts_obstacle {
@@ -172,12 +169,16 @@ struct ts_group {
   const struct ts_replica *process;
   uint32_t n_features;
   const struct ts_feature *feature;
+  struct ts_rows readers; /* by byte of the state: the features that depend on it */
+  uint32_t read_bytes;    /* a multiple of 8, beyond which no byte has any */
   const struct ts_role *role;
   uint32_t n_implications;
   const struct ts_implication *implication;
   bool overstates_reached; /* some implication need not hold, even from a symmetric start */
   enum ts_worth worth;     /* for the driver, which may try the group on a sample of states */
-  uint64_t hash;           /* covers the tables that decide the representatives */
+  /* If it has classes of both processes and data: the group of the former. Otherwise NULL. */
+  struct ts_group *without_data;
+  uint64_t hash; /* covers the tables that decide the representatives */
 };
 
 struct ts_removals { /* the removals of one process */
@@ -210,15 +211,29 @@ struct ts_symmetry {
 
 /* ---- applying them ---- */
 
-int32_t symmetry_read(struct ts_place, const uint8_t *state);
+struct ts_origin;
+
+static inline int32_t symmetry_read(struct ts_place place, const uint8_t *state) {
+  const uint8_t *at = state + place.offset;
+  if (__builtin_expect(place.bytes == 1 && !place.is_signed, 1))
+    return at[0];
+  if (place.bytes == 1)
+    return (int8_t)at[0];
+  const uint32_t low = at[0] | (uint32_t)at[1] << 8;
+  if (place.bytes == 2)
+    return place.is_signed ? (int16_t)low : (int32_t)low;
+  return (int32_t)(low | (uint32_t)at[2] << 16 | (uint32_t)at[3] << 24);
+}
+
 /* True if renamings apply to the state. */
 bool symmetry_applies(const struct ts_group *, const uint8_t *state);
 void symmetry_rename(const struct ts_renaming *, uint8_t *state, uint32_t length);
 /* Replaces a state by its representative, and returns the components that may have changed.
+ * The origin (symmetry_keys.h) may be NULL, and does not change the result.
  * `claim_state` is NULL, or the part that goes with the state in a product, and is renamed too.
  * `who` is NULL, or has an entry for each member, which moves as that member does. */
-uint64_t symmetry_represent(const struct ts_group *, uint8_t *state, uint32_t length,
-                            uint32_t *claim_state, uint8_t *who);
+uint64_t symmetry_represent(const struct ts_group *, const struct ts_origin *, uint8_t *state,
+                            uint32_t length, uint32_t *claim_state, uint8_t *who);
 /* Sets `who` to the identity. */
 void symmetry_identity(const struct ts_group *, uint8_t *who);
 /* Renames a state so that member who[i] comes to place i. `who` must be a result of

@@ -65,9 +65,9 @@ static void represent(struct walk *w) {
   memcpy(row_of(w, COMPLETED), row_of(w, REAL), w->length);
   w->longest = MAX_OF(w->length, w->longest);
   if (g != NULL && claim != NULL)
-    ts_product_represent(g, claim, row_of(w, STORED), w->length, w->who);
+    ts_product_represent(g, claim, NULL, row_of(w, STORED), w->length, w->who);
   else if (g != NULL)
-    symmetry_represent(g, row_of(w, STORED), w->length, NULL, w->who);
+    symmetry_represent(g, NULL, row_of(w, STORED), w->length, NULL, w->who);
   if (g == NULL || w->movers == NULL)
     return;
   for (uint32_t i = 0; i < g->parts.first_pair; i++)

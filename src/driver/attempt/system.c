@@ -51,7 +51,9 @@ static bool keeps_fairness(const struct system *s, const struct loaded *l,
   return s->renames_goals || !claim->has_cycles || !symmetry_moves_goals(s->symmetry, is_fair);
 }
 
-bool system_choose_group(struct system *s, const struct loaded *l, const struct claim *claim) {
+/* Like system_choose_group(), for this group, which may be NULL. */
+static bool try_group(struct system *s, const struct loaded *l, const struct claim *claim,
+                      struct ts_group *group) {
   static const struct ts_group unfair = {
       .obstacle.cause = "this search cannot follow fairness through renamings",
       .has_copies = true};
@@ -64,7 +66,6 @@ bool system_choose_group(struct system *s, const struct loaded *l, const struct 
       .obstacle.cause =
           "renaming could hide unreached statements (--reduce symmetry accepts that)",
       .has_copies = true};
-  struct ts_group *group = group_of(l->ts->shape, claim);
   s->symmetry = group;
   if (!symmetry_is_applied(group))
     return true;
@@ -80,6 +81,13 @@ bool system_choose_group(struct system *s, const struct loaded *l, const struct 
   else if (group->worth == TS_COSTLY)
     s->symmetry = &costly;
   return true;
+}
+
+bool system_choose_group(struct system *s, const struct loaded *l, const struct claim *claim) {
+  struct ts_group *group = group_of(l->ts->shape, claim);
+  return try_group(s, l, claim, group) &&
+         (s->symmetry == group || group->without_data == NULL ||
+          try_group(s, l, claim, group->without_data));
 }
 
 /* Makes the base the quotient of the model, if it has a group. The base becomes NULL if memory

@@ -5,11 +5,16 @@
  * only costs time. A short breadth-first search of the unreduced states shows this. It ends as
  * soon as it has met enough renamings. A small group is not even tried if choosing a
  * representative costs more than the group can save.
+ *
+ * Data beside processes makes each representative much costlier, and an initial value often
+ * lingers and keeps it from saving anything. So it is tried on the representatives under the
+ * processes alone, and must save more.
  */
 #include "driver/attempt/trial.h"
 
 #include "base/bits.h"
 #include "ts/list.h"
+#include "ts/quotient.h"
 #include "ts/survey.h"
 
 #include <string.h>
@@ -38,15 +43,17 @@ static void add_state(struct trial *t, const uint8_t *state, const struct ts_edg
   if (!survey_add(&t->survey, state, edge) || !symmetry_applies(t->group, state))
     return;
   memcpy(scratch, state, queue->stride);
-  symmetry_represent(t->group, scratch, edge->length, NULL, NULL);
+  symmetry_represent(t->group, NULL, scratch, edge->length, NULL, NULL);
   t->renamed++;
   if (survey_mark(&t->seen, scratch, edge->length))
     t->representatives++;
 }
 
-/* True if the group saves a sixth of the states so far. It saves more in deeper levels. */
+/* True if the group saves a sixth of the states so far, or its data a third. It saves more in
+ * deeper levels. */
 static bool pays(const struct trial *t) {
-  return t->renamed >= MIN_RENAMED && 5 * t->renamed >= 6 * t->representatives;
+  const uint32_t part = t->group->without_data != NULL ? 3 : 6;
+  return t->renamed >= MIN_RENAMED && (part - 1) * t->renamed >= part * t->representatives;
 }
 
 static int32_t tick(void *context) {
@@ -108,9 +115,14 @@ bool trial_judge(const struct ts *model, struct ts_group *group, struct budget *
   }
   while ((uint64_t)size * ts_stride(model->shape) > MAX_BYTES)
     size /= 2;
-  group->worth = sample(model, group, MIN_OF(size, FEW_STATES), budget);
+  struct ts *quotient =
+      group->without_data == NULL ? NULL : quotient_open(model, group->without_data, budget);
+  const struct ts *sampled = group->without_data == NULL ? model : quotient;
+  if (sampled != NULL)
+    group->worth = sample(sampled, group, MIN_OF(size, FEW_STATES), budget);
   if (group->worth == TS_USELESS && size > FEW_STATES)
-    group->worth = sample(model, group, size, budget);
+    group->worth = sample(sampled, group, size, budget);
+  quotient_close(quotient);
   const bool is_tried = group->worth != TS_UNTRIED;
   group->worth = is_tried ? group->worth : TS_USEFUL;
   return is_tried;

@@ -10,6 +10,9 @@
  */
 #include "ir/symmetry/group.h"
 
+#include "base/adjacency.h"
+#include "ts/symmetry_keys.h"
+
 enum {
   MAX_WINDOW = 1024, /* values of one feature */
   MAX_TERMS = 256    /* values of one feature whose terms are tabulated */
@@ -236,6 +239,29 @@ static void add_claim_states(struct keys *k) {
   parts->first_role = first;
 }
 
+/* A feature reads its own slot and that of its condition, which may have no bytes. */
+static struct ts_place place_read(const struct keys *k, uint32_t i) {
+  return i % 2 == 0 ? k->feature.at[i / 2].place : k->feature.at[i / 2].condition;
+}
+
+static void list_readers(const struct keys *k) {
+  const uint32_t bytes = ts_stride(k->network->shape);
+  uint32_t *start = ARENA_ARRAY(k->arena, bytes + (size_t)2, uint32_t), n = 0, end = 0;
+  for (uint32_t i = 0; i < 2 * k->feature.n; i++) {
+    const struct ts_place place = place_read(k, i);
+    for (uint32_t b = 0; b < place.bytes; b++, n++)
+      adjacency_count(start, place.offset + b);
+    end = MAX_OF(end, place.offset + place.bytes);
+  }
+  adjacency_sum(start, bytes);
+  uint32_t *item = ARENA_ARRAY(k->arena, n, uint32_t);
+  for (uint32_t i = 0; i < 2 * k->feature.n; i++)
+    for (uint32_t b = 0; b < place_read(k, i).bytes; b++)
+      item[adjacency_place(start, place_read(k, i).offset + b)] = i / 2;
+  k->out->readers = (struct ts_rows){start, item};
+  k->out->read_bytes = (end + 7) / 8 * 8;
+}
+
 void group_keys(struct group *g, struct ts_group *out) {
   struct network *n = g->encoding.network;
   struct keys k = {.group = g, .network = n, .out = out, .arena = n->model->arena};
@@ -252,6 +278,7 @@ void group_keys(struct group *g, struct ts_group *out) {
   out->n_features = k.feature.n;
   out->feature = k.feature.at;
   out->role = k.role.at;
+  list_readers(&k);
   for (uint32_t i = 0; i < k.feature.n; i++) {
     const struct ts_feature *f = &k.feature.at[i];
     out->hash = graph_mix(out->hash, (uint64_t)f->place.offset << 32 | (uint32_t)f->low);

@@ -134,14 +134,26 @@ static struct ts_group *explain(struct analysis *a) {
   return out;
 }
 
+static struct ts_group *tables_of(struct group *g) {
+  struct ts_group *out = group_tables(g);
+  group_keys(g, out);
+  group_statements(g, out);
+  return out;
+}
+
+/* The classes of processes come first. */
 static struct ts_group *complete(struct analysis *a, struct group *g) {
   if (g->class.n == 0)
     return explain(a);
   network_check_removals(&a->network);
   network_check_handshakes(&a->network);
-  struct ts_group *out = group_tables(g);
-  group_keys(g, out);
-  group_statements(g, out);
+  struct ts_group *out = tables_of(g);
+  const uint32_t n_classes = g->class.n;
+  while (g->class.n > 0 && out->class[g->class.n - 1].is_data)
+    g->class.n--;
+  if (g->class.n > 0 && g->class.n < n_classes)
+    out->without_data = tables_of(g);
+  g->class.n = n_classes;
   return out;
 }
 

@@ -54,15 +54,12 @@ static uint8_t *who_of(const struct region *r, uint32_t k) {
 
 /* Like ts_events_next_batch(). With maps, it renames the successors itself, to learn how. */
 static bool fire_batch(struct region *r, struct ts_events *events) {
-  const struct ts_shape *shape = r->worker->search->shape;
   struct ts_batch *batch = &r->rows.batch;
   batch->keeps_names = r->maps != NULL;
   const bool has_batch = ts_events_next_batch(events);
   batch->keeps_names = 0;
-  for (uint32_t k = 0; has_batch && r->maps != NULL && k < batch->n; k++) {
-    symmetry_identity(shape->renamings, who_of(r, k));
-    ts_product_rename(shape, batch, k, who_of(r, k));
-  }
+  if (has_batch && r->maps != NULL)
+    ts_product_rename(r->worker->search->shape, events->state, batch, 0, r->who);
   return has_batch;
 }
 

@@ -199,9 +199,12 @@ static bool keeps_steps(struct symmetry_check *c, const struct claim *claim,
 static bool keeps_all_steps(struct symmetry_check *c, const struct ts_renaming *r,
                             uint32_t length) {
   const struct ts_shape *shape = c->forward.inner->shape;
-  for (uint32_t i = 0; i < shape->n_claims; i++)
-    if (shape->symmetry->group[i] == c->group && !keeps_steps(c, &shape->claim[i], r, length))
+  for (uint32_t i = 0; i < shape->n_claims; i++) {
+    const struct ts_group *own = shape->symmetry->group[i];
+    if ((own == c->group || own->without_data == c->group) &&
+        !keeps_steps(c, &shape->claim[i], r, length))
       return false;
+  }
   return true;
 }
 

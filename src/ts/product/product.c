@@ -14,6 +14,7 @@
 #include "ts/product/premises.h"
 #include "ts/product/shape.h"
 #include "ts/quotient.h"
+#include "ts/symmetry_keys.h"
 
 #include <string.h>
 
@@ -90,25 +91,33 @@ static inline uint64_t product_changes(uint64_t of_system, bool has_claim_moved)
 }
 
 uint64_t ts_product_represent(const struct ts_group *group, const struct claim *claim,
-                              uint8_t *state, uint32_t length, uint8_t *who) {
+                              const struct ts_origin *origin, uint8_t *state, uint32_t length,
+                              uint8_t *who) {
   const uint32_t first = symmetry_first_state(group, claim), at = ts_product_state(state);
   uint32_t part = first + at;
   const uint64_t changed =
-      symmetry_represent(group, state + PRODUCT_BYTES, length - PRODUCT_BYTES,
+      symmetry_represent(group, origin, state + PRODUCT_BYTES, length - PRODUCT_BYTES,
                          first == TS_NONE ? NULL : &part, who);
   rename_claim(state, part - first);
   return product_changes(changed, part - first != at);
 }
 
-void ts_product_rename(const struct ts_shape *product, struct ts_batch *batch, uint32_t i,
-                       uint8_t *who) {
-  struct ts_edge *edge = &batch->edge[i];
-  if (edge->kind == TS_MODEL_ERROR || edge->event.action + 1 == product->n_actions)
-    return;
-  edge->changed |= ts_product_represent(product->renamings, product->product_of,
-                                        batch->rows + i * batch->stride, edge->length, who);
+void ts_product_rename(const struct ts_shape *product, const uint8_t *state,
+                       struct ts_batch *batch, uint32_t first, uint8_t *who) {
+  const struct ts_group *group = product->renamings;
+  struct ts_origin origin;
+  symmetry_open_origin(&origin, group, ts_product_system(state), batch->n - first);
+  for (uint32_t i = first; i < batch->n; i++) {
+    struct ts_edge *edge = &batch->edge[i];
+    uint8_t *own = who == NULL ? NULL : who + (size_t)i * group->n_members;
+    if (own != NULL)
+      symmetry_identity(group, own);
+    if (edge->kind != TS_MODEL_ERROR && edge->event.action + 1 < product->n_actions)
+      edge->changed |= ts_product_represent(group, product->product_of, &origin,
+                                            batch->rows + i * batch->stride, edge->length, own);
+  }
   if (batch->effort != NULL)
-    batch->effort->iterations += QUOTIENT_EFFORT;
+    batch->effort->iterations += (uint64_t)QUOTIENT_EFFORT * (batch->n - first);
 }
 
 void ts_product_arrange_claim(const struct ts_group *group, const struct claim *claim,
@@ -419,8 +428,7 @@ static int32_t all_steps(const struct expansion *s, struct ts_event *cursor,
   if (cursor->action < s->p->stutter && !ts_product_has_stopped(s->state)) {
     const int32_t status = system_steps(s, cursor, skip, &any);
     if (s->p->renames && status != TS_STOPPED && !s->out->keeps_names)
-      for (uint32_t i = first; i < s->out->n; i++)
-        ts_product_rename(s->p->ts.shape, s->out, i, NULL);
+      ts_product_rename(s->p->ts.shape, s->state, s->out, first, NULL);
     if (status != TS_DONE)
       return status;
   }

@@ -27,6 +27,7 @@
 #define CAIRN_TS_PRODUCT_PRODUCT_H
 
 #include "ts/claim.h"
+#include "ts/symmetry.h"
 #include "ts/ts.h"
 
 #include "base/budget.h"
@@ -52,12 +53,14 @@ void ts_product_undo_stop(uint8_t *state);
 /* For the product of a quotient (ts/quotient.h) with this claim: replaces a state by its
  * representative, in which the claim's state is renamed too. Otherwise as symmetry_represent().
  */
-uint64_t ts_product_represent(const struct ts_group *, const struct claim *, uint8_t *state,
-                              uint32_t length, uint8_t *who);
-/* Does that for successor i, as such a product does unless the batch `keeps_names`. A stutter
- * step renames nothing. */
-void ts_product_rename(const struct ts_shape *product, struct ts_batch *, uint32_t i,
-                       uint8_t *who);
+uint64_t ts_product_represent(const struct ts_group *, const struct claim *,
+                              const struct ts_origin *, uint8_t *state, uint32_t length,
+                              uint8_t *who);
+/* Does that for the successors of a state from row `first` on, as such a product does unless
+ * the batch `keeps_names`. A stutter step renames nothing. Unless it is NULL, `who` gets the
+ * renaming of each row, one after the other. */
+void ts_product_rename(const struct ts_shape *product, const uint8_t *state, struct ts_batch *,
+                       uint32_t first, uint8_t *who);
 /* Renames only the claim's state, as symmetry_arrange() does the system's. */
 void ts_product_arrange_claim(const struct ts_group *, const struct claim *, uint8_t *state,
                               const uint8_t *who);
