@@ -11,7 +11,7 @@
 #include "ts/events.h"
 #include "ts/forward.h"
 #include "ts/list.h"
-#include "ts/symmetry_keys.h"
+#include "ts/representative.h"
 
 #include <string.h>
 

@@ -1,5 +1,4 @@
-/* symmetry.h - renamings of processes and data that a front end has proved to be symmetries,
- * and the choice of one representative among the renamings of a state.
+/* symmetry.h - renamings of processes and data that a front end has proved to be symmetries.
  *
  * A renaming moves slots and changes the ids in them. It maps the events of a state to those of
  * the renamed state, with the same kinds of fault, and changes no property. The processes,
@@ -211,8 +210,6 @@ struct ts_symmetry {
 
 /* ---- applying them ---- */
 
-struct ts_origin;
-
 static inline int32_t symmetry_read(struct ts_place place, const uint8_t *state) {
   const uint8_t *at = state + place.offset;
   if (__builtin_expect(place.bytes == 1 && !place.is_signed, 1))
@@ -228,21 +225,6 @@ static inline int32_t symmetry_read(struct ts_place place, const uint8_t *state)
 /* True if renamings apply to the state. */
 bool symmetry_applies(const struct ts_group *, const uint8_t *state);
 void symmetry_rename(const struct ts_renaming *, uint8_t *state, uint32_t length);
-/* Replaces a state by its representative, and returns the components that may have changed.
- * The origin (symmetry_keys.h) may be NULL, and does not change the result.
- * `claim_state` is NULL, or the part that goes with the state in a product, and is renamed too.
- * `who` is NULL, or has an entry for each member, which moves as that member does. */
-uint64_t symmetry_represent(const struct ts_group *, const struct ts_origin *, uint8_t *state,
-                            uint32_t length, uint32_t *claim_state, uint8_t *who);
-/* Sets `who` to the identity. */
-void symmetry_identity(const struct ts_group *, uint8_t *who);
-/* Renames a state so that member who[i] comes to place i. `who` must be a result of
- * symmetry_represent(). */
-void symmetry_arrange(const struct ts_group *, uint8_t *state, uint32_t length,
-                      const uint8_t *who);
-/* Replaces n parts by their images under that renaming. */
-void symmetry_arrange_parts(const struct ts_group *, uint32_t *part, uint32_t n,
-                            const uint8_t *who);
 /* The part that state 0 of the claim is, or TS_NONE if the group moves no state. The group may
  * be NULL. */
 uint32_t symmetry_first_state(const struct ts_group *, const struct claim *);

@@ -15,6 +15,7 @@
 #include "base/bits.h"
 #include "ts/list.h"
 #include "ts/quotient.h"
+#include "ts/representative.h"
 #include "ts/survey.h"
 
 #include <string.h>

@@ -39,18 +39,37 @@ static void sort_entries(struct encoding *e, struct entries *list) {
     sort_items(list->at, list->n, sizeof *list->at, compare_entries);
 }
 
+static const struct step *step_of(const struct encoding *e, uint32_t vertex) {
+  const struct vertex *v = &e->graph.vertex.at[vertex];
+  return &e->network->actor[v->origin].step.at[v->part];
+}
+
+/* True of two steps between which a process chooses freely, or by the value of a binder. */
+static bool are_alternatives(const struct encoding *e, uint32_t v, uint32_t w) {
+  const uint32_t process = e->graph.vertex.at[v].origin;
+  const struct actor *a = &e->network->actor[process];
+  const struct step *x = step_of(e, v), *y = step_of(e, w);
+  return v != w && process == e->graph.vertex.at[w].origin && x->from == y->from &&
+         (x->guard == y->guard || network_are_copies(a->edge[x->edge], a->edge[y->edge]));
+}
+
 bool families_are_chosen(struct encoding *e, const struct colouring *colour) {
   struct entries list = {0};
-  for (uint32_t v = 0; v < e->graph.n; v++) {
-    const struct vertex *x = &e->graph.vertex.at[v];
+  for (uint32_t v = 0; v < e->graph.n; v++)
     if (encoding_kind(e, v) == VERTEX_STEP)
       *ARENA_PUSH(e->network->arena, &list) = (struct entry){
-          colour->of[v],
-          e->of_node[x->origin][e->network->actor[x->origin].step.at[x->part].from], v};
-  }
+          colour->of[v], e->of_node[e->graph.vertex.at[v].origin][step_of(e, v)->from], v};
   sort_entries(e, &list);
   for (uint32_t i = 1; i < list.n; i++)
-    if (belong_together(&list.at[i - 1], &list.at[i]))
+    if (belong_together(&list.at[i - 1], &list.at[i]) &&
+        are_alternatives(e, list.at[i - 1].vertex, list.at[i].vertex))
+      return true;
+  return false;
+}
+
+bool families_changes_choice(const struct encoding *e, const uint32_t *map) {
+  for (uint32_t v = 0; v < e->graph.n; v++)
+    if (encoding_kind(e, v) == VERTEX_STEP && are_alternatives(e, v, map[v]))
       return true;
   return false;
 }

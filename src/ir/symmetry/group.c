@@ -22,6 +22,7 @@
 enum {
   MAX_SPAN = 1 << 12, /* bounds the range of the values that a renaming changes in one cell */
   MAX_RING_TRIES = 6,
+  MAX_PINNED = 4096,    /* vertices whose image a swap prescribes */
   MAX_DATA_FAILURES = 6 /* families that give no class */
 };
 
@@ -30,9 +31,11 @@ struct finder {
   struct coloured_graph *graph;
   struct network *network;
   struct colouring base;
-  bool *is_moved;   /* by process: by the classes so far */
-  uint32_t *family; /* its n members, followed by the n_fixed members of earlier classes */
-  uint32_t n, n_fixed;
+  bool *is_moved; /* by process: by the classes so far */
+  /* Its n members, followed by the n_fixed members of earlier classes, and by n_copies lists of
+   * n vertices to which those classes map it. */
+  uint32_t *family;
+  uint32_t n, n_fixed, n_copies;
   uint32_t *image, *map;
 };
 
@@ -91,6 +94,13 @@ static bool has_small_tables(const struct finder *f) {
   return true;
 }
 
+/* True if f->map is fit for a class, as far as that does not depend on the others. */
+static bool is_usable(const struct finder *f) {
+  const struct encoding *e = &f->group->encoding;
+  return has_small_tables(f) && (encoding_kind(e, f->family[0]) == VERTEX_PROCESS ||
+                                 families_changes_choice(e, f->map));
+}
+
 /* ---- classes ---- */
 
 static struct class *add_class(struct finder *f, uint32_t first) {
@@ -112,18 +122,41 @@ static void extend(struct finder *f, struct class *c, uint32_t member) {
   f->map = ARENA_ARRAY(f->network->arena, f->graph->n, uint32_t);
 }
 
+/* The index of a vertex among the first n of f->family, or n. */
+static uint32_t position_of(const struct finder *f, uint32_t vertex, uint32_t n) {
+  uint32_t i = 0;
+  while (i < n && f->family[i] != vertex)
+    i++;
+  return i;
+}
+
+/* Copy 0 is the family itself. */
+static uint32_t copy_begins(const struct finder *f, uint32_t copy) {
+  return copy == 0 ? 0 : f->n_fixed + copy * f->n;
+}
+
+static uint32_t count_pinned(const struct finder *f) {
+  return copy_begins(f, f->n_copies + 1);
+}
+
 /* `source` singles out all of f->family. */
 static bool try_swap(struct finder *f, const struct colouring *source, struct class *c,
                      uint32_t member) {
-  const uint32_t last = c->member[c->n - 1], all = f->n + f->n_fixed;
-  for (uint32_t i = 0; i < all; i++)
-    f->image[i] = f->family[i] == last ? member : f->family[i] == member ? last : f->family[i];
+  const uint32_t a = position_of(f, c->member[c->n - 1], f->n),
+                 b = position_of(f, member, f->n);
+  const uint32_t all = count_pinned(f);
+  memcpy(f->image, f->family, all * sizeof *f->image);
+  for (uint32_t i = 0; i <= f->n_copies; i++) {
+    const uint32_t first = copy_begins(f, i);
+    f->image[first + a] = f->family[first + b];
+    f->image[first + b] = f->family[first + a];
+  }
   if (!graph_match(f->graph, &f->base, source, f->image, all, f->map))
     return false;
   for (uint32_t i = 0; i < all; i++)
     if (f->map[f->family[i]] != f->image[i])
       return false;
-  if (!has_order(f, f->map, NULL, 2) || !has_small_tables(f) ||
+  if (!has_order(f, f->map, NULL, 2) || !is_usable(f) ||
       !obeys_relations(f, c->n > 1 ? c->map[c->n - 2] : NULL))
     return false;
   extend(f, c, member);
@@ -134,8 +167,7 @@ static bool try_swap(struct finder *f, const struct colouring *source, struct cl
  * whose first members have no swaps, since a large ring would cost a test for each pair. */
 static bool find_swaps(struct finder *f) {
   struct group *g = f->group;
-  const struct colouring source =
-      graph_colour(f->graph, &f->base, f->family, f->n + f->n_fixed);
+  const struct colouring source = graph_colour(f->graph, &f->base, f->family, count_pinned(f));
   const uint32_t first = g->class.n;
   uint32_t kept = first, tries = 6;
   for (uint32_t i = 0; i < f->n && tries > 0; i++) {
@@ -156,13 +188,9 @@ static bool find_swaps(struct finder *f) {
 
 /* The values of one cell might be mapped to those of another, which are not in the family. */
 static bool stays_in_family(const struct finder *f) {
-  for (uint32_t v = f->map[f->family[0]]; v != f->family[0]; v = f->map[v]) {
-    uint32_t i = 0;
-    while (i < f->n && f->family[i] != v)
-      i++;
-    if (i == f->n)
+  for (uint32_t v = f->map[f->family[0]]; v != f->family[0]; v = f->map[v])
+    if (position_of(f, v, f->n) == f->n)
       return false;
-  }
   return true;
 }
 
@@ -176,7 +204,7 @@ static uint32_t ring_length(struct finder *f) {
     if (f->map[f->family[i]] != f->family[i])
       return 0;
   return length <= f->n && stays_in_family(f) && has_order(f, f->map, NULL, length) &&
-                 has_small_tables(f) && obeys_relations(f, NULL)
+                 is_usable(f) && obeys_relations(f, NULL)
              ? length
              : 0;
 }
@@ -222,8 +250,28 @@ static void list_fixed(struct finder *f) {
       f->family[f->n + f->n_fixed++] = f->group->class.at[i].member[k];
 }
 
+/* The values of each key in a store can often be swapped by themselves, but only a swap of
+ * those of all keys commutes with the swaps of keys. So each copy must be swapped like the
+ * family. */
+static void list_copies(struct finder *f) {
+  const struct group *g = f->group;
+  f->n_copies = 0;
+  for (uint32_t i = 0; i <= f->n_copies; i++)
+    for (const struct class *c = g->class.at; c < g->class.at + g->class.n; c++)
+      for (uint32_t k = 0; k + 1 < c->n && count_pinned(f) + f->n <= MAX_PINNED; k++) {
+        const uint32_t *copy = f->family + copy_begins(f, i), end = count_pinned(f);
+        terms_spend(f->graph->terms, 1 + end / 8);
+        if (position_of(f, c->map[k][copy[0]], end) < end)
+          continue;
+        for (uint32_t j = 0; j < f->n; j++)
+          f->family[end + j] = c->map[k][copy[j]];
+        f->n_copies++;
+      }
+}
+
 static void find_classes(struct finder *f) {
   list_fixed(f);
+  list_copies(f);
   if (!find_swaps(f) && f->n > 2)
     find_ring(f);
 }
@@ -345,8 +393,8 @@ void group_find(struct group *g) {
                      .network = n,
                      .base = graph_colour(graph, NULL, NULL, 0),
                      .is_moved = ARENA_ARRAY(n->arena, n->n_actors, bool),
-                     .family = ARENA_ARRAY(n->arena, TS_MAX_MEMBERS, uint32_t),
-                     .image = ARENA_ARRAY(n->arena, TS_MAX_MEMBERS, uint32_t),
+                     .family = ARENA_ARRAY(n->arena, MAX_PINNED, uint32_t),
+                     .image = ARENA_ARRAY(n->arena, MAX_PINNED, uint32_t),
                      .map = ARENA_ARRAY(n->arena, graph->n, uint32_t)};
   for (uint32_t i = 0; i < n->n_actors; i++)
     if (list_family(&f, i))

@@ -31,9 +31,12 @@ struct family {
   uint32_t *vertex;
   uint32_t n;
 };
-/* True if a node has two steps of one colour. Data is not renamed unless a process can choose
- * among it, since the states would rarely differ by the renaming. */
+/* Data is renamed only if a process chooses among it, since other symmetries are accidents that
+ * rarely pay. True if two such alternatives have one colour, or if the map takes one to
+ * another.
+ */
 bool families_are_chosen(struct encoding *, const struct colouring *);
+bool families_changes_choice(const struct encoding *, const uint32_t *map);
 /* The best family of one colour whose vertices are not `is_tried`; n is 0 if there is none. */
 struct family families_next(struct group *, const struct colouring *, const bool *is_tried);
 /* Says in `out` what the members of a class are, and writes their names. */

@@ -4,6 +4,7 @@
 #include "base/array.h"
 #include "base/bits.h"
 #include "base/hash_table.h"
+#include "ts/representative.h"
 
 #include <assert.h>
 #include <string.h>

@@ -14,7 +14,6 @@
 #include "ts/product/premises.h"
 #include "ts/product/shape.h"
 #include "ts/quotient.h"
-#include "ts/symmetry_keys.h"
 
 #include <string.h>
 

@@ -27,7 +27,7 @@
 #define CAIRN_TS_PRODUCT_PRODUCT_H
 
 #include "ts/claim.h"
-#include "ts/symmetry.h"
+#include "ts/representative.h"
 #include "ts/ts.h"
 
 #include "base/budget.h"
