@@ -73,7 +73,7 @@ OPAQUE_TAGS = {"store"}
 TAG = re.compile(r"^(?:struct|union|enum) (\w+) \{", re.MULTILINE)
 # Folders and headers that only these files and folders may use from outside.
 PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/plan/external.c",
-                             "driver/attempt/judge.c",
+                             "driver/attempt/judge.c", "driver/attempt/system.c",
                              "driver/nets/soundness.c", "search/shorten/around.c", "search/shorten/shorten.c"},
            "driver/job/state.h": {"driver/job", "driver/state.h", "driver/exploration.c", "driver/summary.c"},
            "driver/state.h": {f"driver/{name}.c" for name in (

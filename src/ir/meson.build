@@ -23,7 +23,7 @@ ir_sources = [
   'step/dve.c', 'step/effects.c', 'step/expr.c', 'step/options.c', 'step/processes.c', 'step/promela.c', 'step/stepper.c',
   'step/changes.c', 'step/data.c', 'step/log.c',
   'symmetry/arithmetic.c', 'symmetry/edges.c', 'symmetry/encoding.c', 'symmetry/encoding_properties.c',
-  'symmetry/encoding_fairness.c', 'symmetry/families.c', 'symmetry/options.c',
+  'symmetry/encoding_fairness.c', 'symmetry/families.c', 'symmetry/joint.c', 'symmetry/options.c',
   'symmetry/gate.c', 'symmetry/graph.c',
   'symmetry/group.c', 'symmetry/keys.c', 'symmetry/logic.c', 'symmetry/machine.c', 'symmetry/network.c',
   'symmetry/obstacle.c', 'symmetry/propagate.c', 'symmetry/removals.c',

@@ -104,6 +104,15 @@ struct claim_copies {
                                 struct arena *);
 };
 
+/* A *joint* claim has the automata of n others side by side, and so accepts what one of them
+ * does. A run begins in the initial state of any, and each reads its own atoms. */
+struct claim_joint {
+  uint32_t n;
+  const struct claim *copy;
+  const uint32_t *first_state; /* by copy */
+  const uint32_t *copy_of;     /* by state */
+};
+
 struct claim {
   enum claim_kind kind;
   const char *name; /* the user selects it by this; unique within a model */
@@ -177,6 +186,8 @@ struct claim {
   const char *goal;
   const struct ltl_node *formula;          /* its origin, for the front end; or NULL */
   const struct claim_condition *condition; /* may be NULL */
+  const struct claim_joint
+      *joint; /* NULL unless it is one; its atoms are those of the first copy */
 };
 
 /* A suffix for the name of a Promela formula. It selects the claim as Spin's verifier runs
@@ -246,11 +257,18 @@ uint64_t claim_atoms_read(const struct claim *, uint32_t at, uint64_t letter);
 uint32_t claim_first_fault(const struct ts *, const struct claim *, const uint8_t *state,
                            uint32_t length, uint64_t atoms);
 
+/* The claim whose atoms are read in a state, which may be TS_NONE. */
+static inline const struct claim *claim_reading_at(const struct claim *claim, uint32_t at) {
+  const struct claim_joint *joint = claim->joint;
+  return joint == NULL || at == TS_NONE ? claim : &joint->copy[joint->copy_of[at]];
+}
+
 /* The letter of a state of the system. Sets *fault to the model error of an atom that the claim
  * reads there in its own state `at` (TS_NONE: in any), or to TS_NONE. */
 static inline uint64_t claim_letter_at(const struct ts *system, const struct claim *claim,
                                        uint32_t at, const uint8_t *state, uint32_t length,
                                        uint32_t *fault) {
+  claim = claim_reading_at(claim, at);
   *fault = TS_NONE;
   if (claim->n_atoms == 0)
     return 0;

@@ -188,10 +188,18 @@ struct ts_removals { /* the removals of one process */
   const void *clause;
 };
 
+/* The copies of a formula that was too large for one automaton. No renaming can take one to
+ * another, unless a search runs them together. */
+struct ts_joint {
+  struct claim claim;
+  struct ts_group *group;
+};
+
 struct ts_symmetry {
   /* By claim, and last for safety. Tasks that may share a search have the same group. */
   struct ts_group **group;
   uint32_t n_groups;
+  const struct ts_joint **joint; /* by claim: that of which it is the first copy, or NULL */
   /* NULL, or by claim: the group of safety maps this formula `[] p` to another one, and so only
    * preserves their conjunction. All formulas then have groups of their own. */
   const bool *is_exchanged;

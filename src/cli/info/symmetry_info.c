@@ -13,8 +13,10 @@
 
 enum { RUN_SLOTS = 40 /* a search that lacks process slots restarts with more */ };
 
+static const struct system main_search = {.renames_goals = true};
+
 static const struct ts_group *group_for(const struct loaded *l, const struct claim *claim) {
-  struct system system = {.renames_goals = true};
+  struct system system = main_search;
   (void)system_choose_group(&system, l, claim);
   return system.symmetry;
 }
@@ -56,8 +58,14 @@ bool symmetry_info_analyse(struct symmetry_info *r, struct loaded *l) {
   r->n_claims = copy->model->claims.n;
   r->of_claim = ARENA_ARRAY(copy->arena, r->n_claims, const struct ts_group *);
   r->safety = copy->ts == NULL ? embedded_obstacle(copy) : group_for(copy, NULL);
-  for (uint32_t i = 0; i < r->n_claims; i++)
-    r->of_claim[i] = copy->ts == NULL ? r->safety : group_for(copy, &r->claim[i]);
+  for (uint32_t i = 0; i < r->n_claims;) {
+    const struct claim *joint =
+        copy->ts == NULL ? NULL : system_joint_claim(main_search, copy, i);
+    const struct ts_group *group =
+        copy->ts == NULL ? r->safety : group_for(copy, joint != NULL ? joint : &r->claim[i]);
+    for (uint32_t k = 0; k < (joint != NULL ? joint->joint->n : 1); k++)
+      r->of_claim[i++] = group;
+  }
   arena_guard(copy->arena, NULL);
   native_close(copy->native);
   copy->native = NULL;

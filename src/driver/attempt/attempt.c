@@ -60,15 +60,20 @@ void attempt_clear_result(struct attempt *a) {
       .verdict = SEARCH_INCONCLUSIVE, .guarantee = SEARCH_PARTIAL, .budget = attempt_budget(a)};
 }
 
+/* A probe needs to notice a fair cycle as soon as it closes, which renaming prevents. */
+bool attempt_renames_goals(const struct attempt *a) {
+  return a->stage != PLAN_PROBE && a->search.engine != NULL &&
+         (a->search.engine->needs & ENGINE_RENAMES);
+}
+
 /* The outcome is partial if the search may miss safety errors. */
 bool attempt_open(struct attempt *a, const char **refusal) {
   struct loaded *l = a->variant->loaded;
   const struct claim *claim = plan_claim_for(a->plan, a->task, l, a->search.engine);
   a->system.ignores_fairness = a->drops_fairness;
-  /* A probe needs to notice a fair cycle as soon as it closes, which renaming prevents. */
-  a->system.renames_goals = a->stage != PLAN_PROBE && a->search.engine != NULL &&
-                            (a->search.engine->needs & ENGINE_RENAMES);
-  *refusal = system_open(&a->system, l, a->uses_closure ? claim->closure : claim);
+  a->system.renames_goals = attempt_renames_goals(a);
+  claim = a->joint != NULL ? a->joint : a->uses_closure ? claim->closure : claim;
+  *refusal = system_open(&a->system, l, claim);
   if (*refusal != NULL)
     return false;
   a->outcome.shape = a->system.base->shape;

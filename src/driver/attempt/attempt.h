@@ -45,12 +45,13 @@ struct attempt {
   /* NULL, or the view of the budget (base/budget.h) through which the search takes its memory.
    * The attempt owns it. */
   struct budget *view;
-  const char *title;        /* for the progress line of an ATTEMPT_ASIDE */
-  struct division division; /* under --mpi */
-  bool is_repeated;         /* it has run out of memory, and another may get further */
-  bool drops_fairness;      /* the search ignores --fairness */
-  bool uses_closure;        /* it runs the stutter closure of the claim (ts/claim.h) */
-  bool is_restricted;       /* it covers only some runs of the model (ts/restricted.h) */
+  const char *title;         /* for the progress line of an ATTEMPT_ASIDE */
+  struct division division;  /* under --mpi */
+  bool is_repeated;          /* it has run out of memory, and another may get further */
+  bool drops_fairness;       /* the search ignores --fairness */
+  bool uses_closure;         /* it runs the stutter closure of the claim (ts/claim.h) */
+  const struct claim *joint; /* if not NULL, it runs this in place of its first copy */
+  bool is_restricted;        /* it covers only some runs of the model (ts/restricted.h) */
   /* Set by attempt_open() and later calls. */
   struct system system;
   struct search_result result;
@@ -92,6 +93,8 @@ static inline bool attempt_is_uninterrupted(void *context, const struct search_s
   return !clock_stop_requested();
 }
 
+/* True if the search can follow the goals of fairness through renamings. */
+bool attempt_renames_goals(const struct attempt *);
 /* Opens the transition system and completes the search options. On failure, returns false and
  * sets *refusal to the reason, or to NULL if memory ran out. */
 bool attempt_open(struct attempt *, const char **refusal);

@@ -25,6 +25,8 @@ static struct ts_group *group_of(const struct ts_shape *shape, const struct clai
     return NULL;
   if (claim == NULL)
     return shape->symmetry->group[shape->n_claims];
+  if (claim->joint != NULL)
+    return shape->symmetry->joint[claim->joint->copy - shape->claim]->group;
   claim = claim->original != NULL ? claim->original : claim;
   for (uint32_t i = 0; i < shape->n_claims; i++) {
     const struct claim *own = &shape->claim[i];
@@ -88,6 +90,15 @@ bool system_choose_group(struct system *s, const struct loaded *l, const struct 
   return try_group(s, l, claim, group) &&
          (s->symmetry == group || group->without_data == NULL ||
           try_group(s, l, claim, group->without_data));
+}
+
+const struct claim *system_joint_claim(struct system s, const struct loaded *l,
+                                       uint32_t claim) {
+  const struct ts_symmetry *symmetry = l->ts->shape->symmetry;
+  if (symmetry == NULL || claim >= l->ts->shape->n_claims || symmetry->joint[claim] == NULL)
+    return NULL;
+  const struct claim *joint = &symmetry->joint[claim]->claim;
+  return system_choose_group(&s, l, joint) && s.symmetry->parts.move_state ? joint : NULL;
 }
 
 /* Makes the base the quotient of the model, if it has a group. The base becomes NULL if memory

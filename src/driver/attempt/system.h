@@ -33,6 +33,10 @@ struct system {
  * then keeps the group. */
 bool system_choose_group(struct system *, const struct loaded *, const struct claim *);
 
+/* The joint claim that begins with this one, if such a search would use its symmetry; or NULL.
+ */
+const struct claim *system_joint_claim(struct system, const struct loaded *, uint32_t claim);
+
 /* The message for a claim that ts_product_open() has refused for this reason. */
 const char *system_why_no_product(const struct loaded *, const struct claim *, const char *why);
 

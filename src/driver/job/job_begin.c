@@ -220,6 +220,23 @@ uint64_t job_patience(const struct job *job, const struct job_request *request) 
   return may_give_up ? task->effort.patience : 0;
 }
 
+/* Lets the main search of a formula's first copy run all copies, for the sake of symmetry.
+ * After an error, each is searched by itself (restart.c). */
+static void choose_joint(const struct job_task *task, const struct job_request *request,
+                         struct attempt *a) {
+  const struct system system = {.renames_goals = attempt_renames_goals(a)};
+  if (a->stage != PLAN_MAIN || request->is_symbolic || task->effort.is_alone ||
+      a->plan->config->limits.keeps_going)
+    return;
+  a->joint = system_joint_claim(system, a->variant->loaded, a->task->claim);
+  if (a->joint == NULL)
+    return;
+  a->uses_closure = a->drops_fairness = false;
+  a->search.fairness = a->plan->search.fairness;
+  a->search.reduce.kind = NULL;
+  a->search.as_found = true;
+}
+
 /* Sets the search options for the attempt's stage. */
 static void choose_methods(struct job *job, const struct job_request *request,
                            struct attempt *a) {
@@ -273,6 +290,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
     a->uses_closure = a->drops_fairness = false;
     search->fairness = methods.fairness;
   }
+  choose_joint(task, request, a);
   /* A cycle that will be searched for again is not worth shortening. */
   search->as_found |= a->drops_fairness || a->uses_closure || plan->mode.skips_shortening;
   if (a->stage == PLAN_PROBE)

@@ -25,15 +25,14 @@ static bool may_have_unfair_cycle(const struct attempt *a) {
                                (error != SEARCH_NO_ERROR && a->search.keep_going));
 }
 
-/* The stutter closure accepts and follows more runs than its claim. Anything that it meets on
- * them, even an error of the model or an endless atomic sequence, may be out of the claim's
- * reach. */
-static bool closure_has_failed(const struct attempt *a) {
+/* A stutter closure or a joint claim accepts and follows more runs than the task's claim.
+ * Anything that it meets on them, even an error of the model or an endless atomic sequence, may
+ * be out of that claim's reach. */
+static bool has_met_failure(const struct attempt *a) {
   const struct search_result *r = &a->result;
-  return a->uses_closure &&
-         (r->error.kind != SEARCH_NO_ERROR || r->limit == SEARCH_STEP_LIMIT ||
-          (r->limit == SEARCH_NO_LIMIT && r->n_statements > 0 &&
-           memchr(r->endless, 1, r->n_statements) != NULL));
+  return r->error.kind != SEARCH_NO_ERROR || r->limit == SEARCH_STEP_LIMIT ||
+         (r->limit == SEARCH_NO_LIMIT && r->n_statements > 0 &&
+          memchr(r->endless, 1, r->n_statements) != NULL);
 }
 
 /* Why the search must be repeated without statement merging, or NULL. */
@@ -210,8 +209,10 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
                             const struct attempt *a, bool is_valid) {
   if (a->result.is_tied)
     return RESTART_ONE_RANK;
-  if (may_have_unfair_cycle(a) || closure_has_failed(a))
+  if (may_have_unfair_cycle(a) || (a->uses_closure && has_met_failure(a)))
     return RESTART_EXACT;
+  if (a->joint != NULL && has_met_failure(a))
+    return RESTART_ALONE;
   if (!is_valid)
     return a->result.limit == SEARCH_PROCESS_SLOTS ? RESTART_PROCESS_SLOTS : RESTART_PILOT;
   if (why_unmerged(a) != NULL)
@@ -401,6 +402,9 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     break;
   case RESTART_EXACT: /* the task's later searches respect fairness and run the claim itself */
     TASKS_SET(&job->tasks, attempt_task(a), has_cycle, true);
+    break;
+  case RESTART_ALONE:
+    TASKS_SET(&job->tasks, attempt_task(a), is_alone, true);
     break;
   case RESTART_PROCESS_SLOTS:
     raise_layout_size(&job->settings, native_more_slots(a->variant->loaded->model));

@@ -36,7 +36,7 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   }
   if (a->system.product != NULL)
     a->result.stats.deadlocks = 0; /* a product has none */
-  if (carrier->riders.exchanged != 0)
+  if (carrier->riders.exchanged != 0 || carrier->joint != NULL)
     a->system.symmetry = carrier->system.symmetry; /* which the counts are about */
   a->observers.survey.max = carrier->observers.survey.max;
   a->search.order = carrier->search.order;
@@ -48,6 +48,16 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   job_keep(job, a, is_decisive);
 }
 
+/* A complete search of a joint claim proves its other copies too. */
+static void copy_to_copies(struct job *job, const struct attempt *a) {
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
+    const uint32_t claim = job->plan->task[i].claim;
+    if (claim != TS_NONE && claim > a->task->claim &&
+        claim - a->task->claim < a->joint->joint->n && tasks_is_open(&job->tasks, i))
+      copy_to(job, i, a, true);
+  }
+}
+
 /* If the carrier's first search is complete, the model is small, and each rider makes its own.
  * If it is suspended, the carrier gets a copy too, to report if the job ends. */
 void shared_results_copy(struct job *job, const struct attempt *a, bool is_decisive) {
@@ -57,6 +67,8 @@ void shared_results_copy(struct job *job, const struct attempt *a, bool is_decis
       (a->stage == PLAN_FIRST && is_decisive == (a->role == ATTEMPT_LEADING)) ||
       (a->stage == PLAN_PROBE && !is_decisive))
     return;
+  if (a->joint != NULL && is_decisive && a->result.limit == SEARCH_NO_LIMIT)
+    copy_to_copies(job, a);
   if (a->suspended != NULL)
     copy_to(job, carrier, a, false);
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)

@@ -74,6 +74,8 @@ void encoding_add_fairness(struct encoding *, uint32_t claim);
 /* Adds such a claim. Unlike in encoding_add_claim(), renamings may permute its pairs and, if it
  * is a formula, its states. */
 void encoding_add_own_claim(struct encoding *, uint32_t claim);
+/* Likewise for a joint claim, whose first copy has this number. Its copies may be exchanged. */
+void encoding_add_joint_claim(struct encoding *, const struct claim *, uint32_t first);
 /* Adds only the states in which a claim `[] p` waits, so that it may be mapped to another one.
  * Returns its vertex, or TS_NONE if it had to be added like any claim. */
 uint32_t encoding_add_invariant(struct encoding *, uint32_t claim);

@@ -100,20 +100,17 @@ static void add_fixed_automaton(struct encoding *e, const struct claim *c,
   }
 }
 
-/* Adds the states as parts, and a vertex between them for each set of parallel edges. The
- * initial state and the marks stay fixed. A closure may have the automaton of its claim. */
-static void add_movable_automaton(struct encoding *e, const struct claim *c,
-                                  const uint32_t *atom) {
+/* Adds the states as parts, and a vertex between them for each set of parallel edges. Marks
+ * stay fixed, and states are exchanged only with those of the same `sort`. The machine must
+ * hold the model errors of the atoms. */
+static void add_states(struct encoding *e, const struct claim *c, const uint32_t *atom,
+                       uint32_t sort) {
   const uint32_t first = e->of_part.n;
-  uint32_t which = 0;
-  for (; e->parts.automaton[which].first != NULL; which++)
-    if (e->parts.automaton[which].first == c->first)
-      return;
-  e->parts.automaton[which].first = c->first;
-  e->parts.automaton[which].first_state = first;
   for (uint32_t q = 0; q < c->n_states; q++) {
+    const uint32_t mark = e->graph.pending.n;
     const uint64_t flags = (q == c->initial) | (c->is_error != NULL && c->is_error[q]) << 1;
-    encoding_add_part(e, label_of(VERTEX_STATE, which, flags), e->graph.pending.n);
+    encoding_push_faults(e, &e->machine->faults, 0);
+    encoding_add_part(e, label_of(VERTEX_STATE, sort, flags), mark);
   }
   for (uint32_t i = 0; i < c->first[c->n_states]; i++) {
     const struct claim_edge *edge = &c->edge[i];
@@ -128,6 +125,18 @@ static void add_movable_automaton(struct encoding *e, const struct claim *c,
                   e->of_part.at[first + edge->to]);
     graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_MOVE, 0), mark);
   }
+}
+
+/* A closure may have the automaton of its claim. */
+static void add_movable_automaton(struct encoding *e, const struct claim *c,
+                                  const uint32_t *atom) {
+  uint32_t which = 0;
+  for (; e->parts.automaton[which].first != NULL; which++)
+    if (e->parts.automaton[which].first == c->first)
+      return;
+  e->parts.automaton[which].first = c->first;
+  e->parts.automaton[which].first_state = e->of_part.n;
+  add_states(e, c, atom, which);
 }
 
 /* A search goes on after a model error in one of the atoms `tolerated`, which then counts as
@@ -161,17 +170,19 @@ static void evaluate_atoms(struct encoding *e, const struct claim *c, uint32_t *
         machine_condition(e->machine, e->network->model->atoms.at[c->first_atom + i].condition);
 }
 
-/* Fills in `atom`, and adds the model errors of the atoms. */
+/* Like evaluate_atoms(), and adds those errors. */
 static void add_atoms(struct encoding *e, const struct claim *c, uint32_t index,
                       uint32_t *atom) {
   const uint32_t mark = e->graph.pending.n;
   evaluate_atoms(e, c, atom);
-  encoding_push_faults(e, &e->machine->faults, 0);
+  const struct faults faults = e->machine->faults;
+  encoding_push_faults(e, &faults, 0);
   graph_add(&e->graph, label_of(VERTEX_OTHER, SORT_ATOMS, index), mark);
   /* The test for vacuity tolerates errors in all atoms. */
   const uint64_t tolerated = c->condition != NULL ? UINT64_MAX : c->guarded;
   if (tolerated != 0)
     pin_atoms(e, c, tolerated);
+  e->machine->faults = faults;
 }
 
 typedef void automaton_adder(struct encoding *, const struct claim *, const uint32_t *atom);
@@ -217,6 +228,17 @@ void encoding_add_own_claim(struct encoding *e, uint32_t index) {
     add_pair(e, &c->premise[i], index);
   e->parts.first_state = e->of_part.n;
   add_automata(e, c, index, may_move ? add_movable_automaton : add_fixed_automaton);
+}
+
+void encoding_add_joint_claim(struct encoding *e, const struct claim *c, uint32_t first) {
+  assert(e->of_part.n == e->parts.first_state);
+  e->parts.automaton[0].first = c->first;
+  e->parts.automaton[0].first_state = e->of_part.n;
+  for (uint32_t i = 0; i < c->joint->n; i++) {
+    uint32_t atom[64] = {0};
+    add_atoms(e, &c->joint->copy[i], first, atom);
+    add_states(e, &c->joint->copy[i], atom, 0);
+  }
 }
 
 /* The vertex has the two conditions that invariant_wait() tests: some edge leaves, and some

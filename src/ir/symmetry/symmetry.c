@@ -9,6 +9,7 @@
 #include "ir/embedded.h"
 #include "ir/model/priorities.h"
 #include "ir/symmetry/group.h"
+#include "ir/symmetry/joint.h"
 #include "ts/product/invariant.h"
 
 #include <assert.h>
@@ -227,6 +228,24 @@ static const struct group *find_shared_group(struct analysis *a, struct group *o
   return exchanging;
 }
 
+/* A joint claim is kept only if a renaming exchanges some of its copies. */
+static void find_joint_group(struct analysis *a, uint32_t first) {
+  const struct claim *claim = joint_claim(a->network.model, first);
+  if (claim == NULL)
+    return;
+  struct group *g = ARENA_NEW(a->network.arena, struct group);
+  encoding_open(&g->encoding, &a->machine, false);
+  encoding_add_model(&g->encoding);
+  encoding_add_fairness(&g->encoding, first);
+  encoding_add_joint_claim(&g->encoding, claim, first);
+  group_find(g);
+  if (g->class.n == 0)
+    return;
+  struct ts_joint *joint = ARENA_NEW(a->network.model->arena, struct ts_joint);
+  *joint = (struct ts_joint){*claim, complete(a, g)};
+  a->out->joint[first] = joint->group->parts.move_state ? joint : NULL;
+}
+
 static void find_groups(struct analysis *a) {
   const uint32_t n_claims = a->network.model->claims.n;
   struct ts_group **out = a->out->group;
@@ -235,6 +254,8 @@ static void find_groups(struct analysis *a) {
       a->network.model->shares_searches && ir_has_step_atoms(a->network.model);
   admit_steps(a, own, find_shared_group(a, own));
   a->preserved.is_own = a->network.model->renamed == IR_RENAMES_ALL;
+  for (uint32_t i = 0; i < n_claims && a->preserved.is_own && own->class.n > 0; i++)
+    find_joint_group(a, i);
   for (uint32_t task = n_claims; task-- > 0;) {
     for (uint32_t i = 0; i < n_claims; i++)
       a->preserved.has_claim[i] = i == task;
@@ -249,7 +270,7 @@ static void keep_ended_processes(struct analysis *a) {
   struct network *n = &a->network;
   bool has_group = false;
   for (uint32_t i = 0; i < a->out->n_groups; i++)
-    has_group |= a->out->group[i]->n_classes > 0;
+    has_group |= a->out->group[i]->n_classes > 0 || a->out->joint[i] != NULL;
   a->out->keeps_from = has_group ? network_disable_removals(n) : TS_NONE;
   if (a->out->keeps_from == TS_NONE)
     return;
@@ -297,6 +318,7 @@ static void analyse_within_memory(struct analysis *a, const char *obstacle) {
   a->obstacle = (struct ts_obstacle){"the analysis needs more memory", {0}};
   a->out->is_exchanged = NULL;
   a->out->parts_steps = false;
+  memset(a->out->joint, 0, a->out->n_groups * sizeof(struct ts_joint *));
   memset(a->out->group, 0, a->out->n_groups * sizeof(struct ts_group *));
 }
 
@@ -318,6 +340,7 @@ void ir_find_symmetry(struct ir_model *m, const struct ir_actions *actions,
   a->out = ARENA_NEW(m->arena, struct ts_symmetry);
   a->out->n_groups = m->claims.n + 1;
   a->out->group = ARENA_ARRAY(m->arena, a->out->n_groups, struct ts_group *);
+  a->out->joint = ARENA_ARRAY(m->arena, a->out->n_groups, const struct ts_joint *);
   if (setjmp(at) == 0)
     analyse_within_memory(a, obstacle);
   arena_guard(arena, NULL);

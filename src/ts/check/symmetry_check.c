@@ -94,28 +94,35 @@ static bool keeps_exchanged(const struct ts *ts, const uint8_t *state, uint32_t 
   return true;
 }
 
-/* A claim, the letter that it reads, and the images of its states: state q is part first + q.
- * `image` is NULL if they stay in place. */
+/* A state of a claim, and what it reads in a state of the model. */
 struct reader {
-  const struct claim *claim;
+  const struct claim *claim, *reading; /* the latter as from claim_reading_at() */
+  uint32_t at, fault;
   uint64_t letter;
-  uint32_t fault, first;
-  const uint32_t *image;
+  const uint32_t *image; /* NULL, or the renaming of the states, as parts from `first` on */
+  uint32_t first;
 };
 
 static uint32_t state_after(const struct reader *r, uint32_t state) {
   return r->image == NULL ? state : r->image[r->first + state] - r->first;
 }
 
-/* True if b can do whatever a can, where the states of both are replaced by their images. */
+static void move_reader(const struct symmetry_check *c, struct reader *r, uint32_t at,
+                        const uint8_t *state, uint32_t length) {
+  const struct claim *reading = claim_reading_at(r->claim, at);
+  if (reading != r->reading)
+    r->letter = claim_letter(c->forward.inner, reading, state, length, &r->fault);
+  r->reading = reading;
+  r->at = at;
+}
+
+/* True if b can do whatever a can, where the targets of both are replaced by their images. */
 static bool has_moves(const struct reader *a, const struct reader *b) {
   const struct claim *own = a->claim, *other = b->claim;
-  for (const struct claim_edge *x = own->edge; x < own->edge + own->first[own->n_states]; x++) {
+  for (uint32_t i = own->first[a->at]; i < own->first[a->at + 1]; i++) {
+    const struct claim_edge *x = &own->edge[i];
     bool is_found = !product_edge_enabled(x, a->letter);
-    uint32_t from = 0;
-    while (!is_found && state_after(b, from) != state_after(a, x->from))
-      from++;
-    for (uint32_t k = other->first[from]; k < other->first[from + 1] && !is_found; k++) {
+    for (uint32_t k = other->first[b->at]; k < other->first[b->at + 1] && !is_found; k++) {
       const struct claim_edge *y = &other->edge[k];
       is_found = state_after(b, y->to) == state_after(a, x->to) && y->marks == x->marks &&
                  y->fault == x->fault && y->change == x->change &&
@@ -128,23 +135,23 @@ static bool has_moves(const struct reader *a, const struct reader *b) {
   return true;
 }
 
-static struct reader read_state(const struct symmetry_check *c, const struct claim *claim,
-                                const uint8_t *state, uint32_t length) {
-  struct reader r = {.claim = claim};
-  r.letter = claim_letter(c->forward.inner, claim, state, length, &r.fault);
-  return r;
+/* True if each state of a does in the first of c->states what its image does in the second. */
+static bool has_same_moves(const struct symmetry_check *c, struct reader a, struct reader b,
+                           uint32_t length) {
+  const struct ts_batch *rows = &c->states.batch;
+  for (uint32_t q = 0; q < a.claim->n_states; q++) {
+    move_reader(c, &a, q, rows->rows, length);
+    move_reader(c, &b, state_after(&a, q), rows->rows + rows->stride, length);
+    if ((a.fault != TS_NONE) != (b.fault != TS_NONE) ||
+        (a.fault == TS_NONE && !(has_moves(&a, &b) && has_moves(&b, &a))))
+      return false;
+  }
+  return true;
 }
 
-static bool has_same_moves(const struct reader *a, const struct reader *b) {
-  if (a->fault != TS_NONE || b->fault != TS_NONE)
-    return a->fault != TS_NONE && b->fault != TS_NONE;
-  return (a->claim == b->claim && a->image == NULL && a->letter == b->letter) ||
-         (has_moves(a, b) && has_moves(b, a));
-}
-
-/* True if the claim and its pairs do in the state what their images do in its image. */
+/* Tests the claim and its pairs like that. */
 static bool keeps_claim(const struct symmetry_check *c, const struct ts_renaming *r,
-                        const uint8_t *state, const uint8_t *image, uint32_t length) {
+                        uint32_t length) {
   const struct ts_parts *parts = &c->group->parts;
   const struct claim *claim = c->claim;
   if (claim == NULL)
@@ -152,16 +159,14 @@ static bool keeps_claim(const struct symmetry_check *c, const struct ts_renaming
   for (uint32_t i = 0; i < claim->n_pairs; i++) {
     const uint32_t k =
         parts->move_pair ? r->part[parts->first_pair + i] - parts->first_pair : i;
-    const struct reader a = read_state(c, &claim->premise[i], state, length);
-    const struct reader b = read_state(c, &claim->premise[k], image, length);
-    if (!has_same_moves(&a, &b))
+    if (!has_same_moves(c, (struct reader){.claim = &claim->premise[i]},
+                        (struct reader){.claim = &claim->premise[k]}, length))
       return false;
   }
-  struct reader a = read_state(c, claim, state, length);
-  const struct reader b = read_state(c, claim, image, length);
-  a.first = symmetry_first_state(c->group, claim);
-  a.image = a.first == TS_NONE ? NULL : r->part;
-  return has_same_moves(&a, &b);
+  const uint32_t first = symmetry_first_state(c->group, claim);
+  const struct reader own = {
+      .claim = claim, .image = first == TS_NONE ? NULL : r->part, .first = first};
+  return has_same_moves(c, own, (struct reader){.claim = claim}, length);
 }
 
 /* True if no weak condition is mapped to a strong one. */
@@ -252,7 +257,7 @@ static const char *difference(struct symmetry_check *c, const struct ts_renaming
     return "the properties";
   if (own->n == 0 && ts_is_valid_end(ts, state, length) != ts_is_valid_end(ts, image, length))
     return "a valid end";
-  return keeps_claim(c, r, state, image, length) ? NULL : "the moves of the claim";
+  return keeps_claim(c, r, length) ? NULL : "the moves of the claim";
 }
 
 /* Tests renaming k of a class on the first row of c->states, and leaves the image in the

@@ -488,7 +488,11 @@ int32_t product_successors(const struct ts *ts, const uint8_t *state, uint32_t l
 
 uint32_t product_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct product *p = product_of(ts);
-  put_claim(row, p->automaton->initial);
+  const struct claim_joint *joint = p->automaton->joint;
+  const uint32_t copy = joint == NULL ? 0 : which % joint->n;
+  put_claim(row, joint == NULL ? p->automaton->initial
+                               : joint->first_state[copy] + joint->copy[copy].initial);
+  which /= joint == NULL ? 1 : joint->n;
   const uint32_t length = ts_code(p->system)->initial(p->system, which, row + PRODUCT_BYTES);
   const uint32_t start = ts_notes(p->system->shape)->claim_start;
   if (start != 0 && p->automaton->kind != CLAIM_ACCEPTANCE)

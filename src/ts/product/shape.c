@@ -80,14 +80,14 @@ static void make_atoms_visible(struct arena *arena, struct ts_control *p,
 }
 
 /* The product's facts for partial order reduction. NULL if the system has none, the atoms'
- * accesses are unknown, or the claim is not stutter-invariant or assumes stated fairness.
- * `first_slot` skips the claim's state in the state vector. */
+ * accesses are unknown, or the claim is joint, is not stutter-invariant or assumes stated
+ * fairness. `first_slot` skips the claim's state in the state vector. */
 static const struct ts_control *product_control(struct arena *arena,
                                                 const struct ts_shape *system,
                                                 const struct claim *claim) {
   const struct ts_control *c = system->control;
   if (c == NULL || c->first_atom_access == NULL || !claim->stutter_invariant ||
-      claim->assumes_fairness)
+      claim->assumes_fairness || claim->joint != NULL)
     return NULL;
   struct ts_control *p = ARENA_NEW(arena, struct ts_control);
   *p = *c;
@@ -314,6 +314,7 @@ struct ts_shape *product_shape(struct arena *arena, const struct ts_shape *syste
       (uint64_t)(system->max_events == 0 ? 1 : system->max_events) * product_max_edges(a);
   *p = *system;
   p->model_hash = hash_of(system->model_hash, a);
+  p->n_initial *= a->joint != NULL ? a->joint->n : 1;
   p->n_marks = a->n_marks;
   p->claim_scc = scc;
   p->product_of = a;
