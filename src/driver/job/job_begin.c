@@ -220,12 +220,12 @@ uint64_t job_patience(const struct job *job, const struct job_request *request) 
   return may_give_up ? task->effort.patience : 0;
 }
 
-/* Lets the main search of a formula's first copy run all copies, for the sake of symmetry.
+/* Lets the search of a formula's first copy run all copies, for the sake of symmetry.
  * After an error, each is searched by itself (restart.c). */
 static void choose_joint(const struct job_task *task, const struct job_request *request,
                          struct attempt *a) {
   const struct system system = {.renames_goals = attempt_renames_goals(a)};
-  if (a->stage != PLAN_MAIN || request->is_symbolic || task->effort.is_alone ||
+  if (a->stage == PLAN_PROBE || request->is_symbolic || task->effort.is_alone ||
       a->plan->config->limits.keeps_going)
     return;
   a->joint = system_joint_claim(system, a->variant->loaded, a->task->claim);

@@ -28,11 +28,12 @@ static bool may_have_unfair_cycle(const struct attempt *a) {
 /* A stutter closure or a joint claim accepts and follows more runs than the task's claim.
  * Anything that it meets on them, even an error of the model or an endless atomic sequence, may
  * be out of that claim's reach. */
-static bool has_met_failure(const struct attempt *a) {
+static bool has_admitted_failure(const struct attempt *a) {
   const struct search_result *r = &a->result;
-  return r->error.kind != SEARCH_NO_ERROR || r->limit == SEARCH_STEP_LIMIT ||
-         (r->limit == SEARCH_NO_LIMIT && r->n_statements > 0 &&
-          memchr(r->endless, 1, r->n_statements) != NULL);
+  return (a->uses_closure || a->joint != NULL) &&
+         (r->error.kind != SEARCH_NO_ERROR || r->limit == SEARCH_STEP_LIMIT ||
+          (r->limit == SEARCH_NO_LIMIT && r->n_statements > 0 &&
+           memchr(r->endless, 1, r->n_statements) != NULL));
 }
 
 /* Why the search must be repeated without statement merging, or NULL. */
@@ -209,10 +210,8 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
                             const struct attempt *a, bool is_valid) {
   if (a->result.is_tied)
     return RESTART_ONE_RANK;
-  if (may_have_unfair_cycle(a) || (a->uses_closure && has_met_failure(a)))
+  if (may_have_unfair_cycle(a) || has_admitted_failure(a))
     return RESTART_EXACT;
-  if (a->joint != NULL && has_met_failure(a))
-    return RESTART_ALONE;
   if (!is_valid)
     return a->result.limit == SEARCH_PROCESS_SLOTS ? RESTART_PROCESS_SLOTS : RESTART_PILOT;
   if (why_unmerged(a) != NULL)
@@ -260,6 +259,15 @@ static void note_restart(struct job *job, const char *how) {
   progress_end(&job->reporter.line);
   if (!job->plan->config->output.is_quiet)
     fprintf(job->plan->o->messages, "note: searching again %s\n", how);
+}
+
+/* The task's later searches run its claim alone or, if this one did, the claim itself under its
+ * fairness. */
+static void admit_no_more_runs(struct job *job, const struct attempt *a) {
+  if (a->joint != NULL)
+    TASKS_SET(&job->tasks, attempt_task(a), is_alone, true);
+  else
+    TASKS_SET(&job->tasks, attempt_task(a), has_cycle, true);
 }
 
 static void stop_merging(struct job *job, const struct attempt *a) {
@@ -400,11 +408,8 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   case RESTART_ONE_RANK:
     use_one_rank(job);
     break;
-  case RESTART_EXACT: /* the task's later searches respect fairness and run the claim itself */
-    TASKS_SET(&job->tasks, attempt_task(a), has_cycle, true);
-    break;
-  case RESTART_ALONE:
-    TASKS_SET(&job->tasks, attempt_task(a), is_alone, true);
+  case RESTART_EXACT:
+    admit_no_more_runs(job, a);
     break;
   case RESTART_PROCESS_SLOTS:
     raise_layout_size(&job->settings, native_more_slots(a->variant->loaded->model));

@@ -13,7 +13,6 @@ enum restart {
   RESTART_NONE,
   RESTART_ONE_RANK,       /* embedded C has made the states valid in one rank only */
   RESTART_EXACT,          /* a search that admitted more runs may have found a spurious error */
-  RESTART_ALONE,          /* the joint claim has failed, and it is unknown in which copies */
   RESTART_PROCESS_SLOTS,  /* more processes are alive than the state has slots for */
   RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */
   RESTART_UNMERGED,       /* statement merging may have hidden a state or a cycle */

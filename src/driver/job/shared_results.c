@@ -48,7 +48,7 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
   job_keep(job, a, is_decisive);
 }
 
-/* A complete search of a joint claim proves its other copies too. */
+/* A proof of a joint claim is one of its other copies too. */
 static void copy_to_copies(struct job *job, const struct attempt *a) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
     const uint32_t claim = job->plan->task[i].claim;
@@ -63,12 +63,13 @@ static void copy_to_copies(struct job *job, const struct attempt *a) {
 void shared_results_copy(struct job *job, const struct attempt *a, bool is_decisive) {
   const uint32_t carrier = attempt_task(a);
   const uint64_t riders = sharing_remaining(&job->tasks, carrier, a->riders.observer.watched);
+  if (a->joint != NULL && is_decisive && a->result.verdict == SEARCH_VERIFIED &&
+      a->result.internal_error == NULL)
+    copy_to_copies(job, a);
   if (a->result.error.kind != SEARCH_NO_ERROR || a->result.internal_error != NULL ||
       (a->stage == PLAN_FIRST && is_decisive == (a->role == ATTEMPT_LEADING)) ||
       (a->stage == PLAN_PROBE && !is_decisive))
     return;
-  if (a->joint != NULL && is_decisive && a->result.limit == SEARCH_NO_LIMIT)
-    copy_to_copies(job, a);
   if (a->suspended != NULL)
     copy_to(job, carrier, a, false);
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)

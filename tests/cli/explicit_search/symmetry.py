@@ -105,7 +105,7 @@ def check_each_orbit_is_stored_once(t):
 def check_the_traps_stay_violated(t):
     for row in rows(inputs(t) / "traps" / "expected.tsv"):
         model, options = inputs(t) / "traps" / row["model"], row["options"].split()
-        ways = [[], ["--plan-after", "1"], ["--reduce", "auto"]] + ([] if "--fairness" in options else [NAMED])
+        ways = [[], ["--plan-after", "1"], ["--reduce", "auto"], NAMED]
         for way in ways:
             answer = t.check(model, *options, *way, "--trail", "t", "--force", status=1)
             assert answer["error"]["kind"] == row["error"], (row, way)
@@ -308,16 +308,6 @@ def check_all_trails_are_real_runs(t):
     t.check("e.pml", *NAMED, "--all-trails", status=1)
     assert any("violated: invalid end" in shown
                for shown in [t.run("trail", "e.pml", trail.name).stdout for trail in t.folder.glob("e.run-*.trail")])
-
-
-def check_fairness_leaves_it_out(t):
-    t.file("m.pml", LOCK + "ltl released { [] <> (owner == 255) }")
-    t.error("check", "m.pml", *NAMED, "--fairness", "weak", says="--reduce symmetry renames them")
-    answer = t.check("m.pml", "--claim", "released", "--reduce", "auto", "--fairness", "weak")
-    assert "--fairness" in answer["symmetry"]["obstacle"]["cause"]
-    planned = ["m.pml", "--fairness", "weak", "--plan-after", "1", "--force"]
-    assert t.check(*planned, "--claim", "none", "--ltl", "[] <> (owner == 255)")["symmetry"]["applied"]
-    assert not t.check(*planned, "--claim", "none", "--ltl", "[] <> P[0]@in", status=1)["symmetry"]["applied"]
 
 
 def check_a_group_that_does_not_pay_is_dropped(t):

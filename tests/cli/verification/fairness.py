@@ -162,7 +162,7 @@ def check_local_steps_of_a_fair_process_are_still_merged(t):
     assert merged < plain / 4, (merged, plain)
 
 
-def check_symmetry_is_off_and_the_report_says_so(t):
+def check_symmetry_is_used_and_the_report_says_why_por_is_not(t):
     text = """bool busy; active [3] %s proctype P() { do :: d_step { !busy -> busy = true }; works: busy = false od }
 ltl all { forall (p in P) { [] <> P[p]@works } }"""
     verdicts(t, text % "fair", 1, ways=WAYS + [["--reduce", "symmetry"]])
@@ -172,7 +172,7 @@ ltl all { forall (p in P) { [] <> P[p]@works } }"""
     text = """byte n; active [3] fair proctype P() { d_step { n < 3 -> n++ }; do :: skip; skip od }
 ltl all { <> (n == 3) }"""
     said = report(t, text, "--claim", "all", "--reduce", "symmetry", "--stats", status=0)
-    assert "symmetry none, because stated fairness" in said, said
+    assert "symmetry permutations of P[0] to P[2]" in said, said
 
 
 def check_premises_add_to_the_conditions(t):
