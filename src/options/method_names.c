@@ -174,8 +174,8 @@ static bool reduce_value(uint32_t i, struct method_value *v) {
                "one of them"},
       {"calls", "remove a process as soon as it ends, if the model cannot notice that; helps "
                 "models that use run as a procedure call"},
-      {"symmetry", "symmetry reduction: if states differ only by a renaming of processes, "
-                   "store just one of them; implies dead"}};
+      {"symmetry", "symmetry reduction: if states differ only by a renaming of processes or "
+                   "data, store just one of them; implies dead"}};
   uint32_t at = COUNT_OF(plain);
   if (i < at)
     return plain_value(v, plain[i][0], plain[i][1]);

@@ -245,7 +245,8 @@ static struct removals find_observers(const struct network *n, uint32_t first) {
     if (!m->claims.at[i].stutter_invariant)
       notice(&r, "a claim may count the steps in which processes end", (struct span){0});
   if (m->merging != TS_MERGE_DEFAULT)
-    notice(&r, "fairness applies to the steps in which processes end", (struct span){0});
+    notice(&r, "fairness applies to the steps in which processes end",
+           n->actor[first].process->span);
   if (r.join != NULL || r.timeout != NULL)
     check_waiting(&r, m);
   return r;
