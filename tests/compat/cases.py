@@ -265,7 +265,8 @@ SNAPSHOTS = {
 VISITS = {"arcs-sweeping": 100000, "arcs-violated": 100000, "owcty-violated": 270,
           "encoded": 18000, "shared": 300, "shared-threads": 300, "ranks-shared": 300,
           "missed-goto-finished": 100000, "missed-channel": 100, "missed-computed": 50,
-          "missed-xs": 100, "missed-xs-planned": 100, "lost-initial-finished": 1000, "lost-location": 20}
+          "missed-xs": 100, "missed-xs-planned": 100, "lost-initial-finished": 1000, "lost-location": 20,
+          "orbits-safety": 15, "orbits-served": 40, "orbits-waits": 40, "orbits-planned": 40}
 
 # Commands whose JSON keys and value types are recorded.
 JSON = [

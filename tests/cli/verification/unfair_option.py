@@ -58,13 +58,13 @@ def check_reduced_sets_have_no_exempt_step(t):
     t.check(*words, "--unfair", "Helper", "--check", "por", status=1)
 
 
-def check_only_exempt_processes_are_renamed(t):
+def check_exempt_processes_are_renamed_only_with_each_other(t):
     words = [t.file("m.pml", NOISY), "--claim", "served", *WEAK, "--unfair", "Noise"]
     whole, renamed = t.check(*words, "--plan", "none"), t.check(*words, "--reduce", "symmetry")
     assert renamed["symmetry"]["classes"] and 2 * renamed["states"]["stored"] < whole["states"]["stored"]
     words = [t.file("m.dve", COPIES), "--ltl", "<> done == 2", *WEAK, "--reduce", "symmetry", "--no-audit"]
     assert not t.check(*words, "--unfair", "P1", status=1)["symmetry"]["classes"]
-    assert not t.check(*words, "--unfair", "Idle")["symmetry"]["classes"]
+    assert t.check(*words, "--unfair", "Idle")["symmetry"]["classes"]
 
 
 def check_exempt_processes_need_no_goal(t):
