@@ -50,12 +50,9 @@ static void copy_to(struct job *job, uint32_t task, const struct attempt *carrie
 
 /* A proof of a joint claim is one of its other copies too. */
 static void copy_to_copies(struct job *job, const struct attempt *a) {
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
-    const uint32_t claim = job->plan->task[i].claim;
-    if (claim != TS_NONE && claim > a->task->claim &&
-        claim - a->task->claim < a->joint->joint->n && tasks_is_open(&job->tasks, i))
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    if (job->tasks.at[i].joint_task == 1 + attempt_task(a) && tasks_is_open(&job->tasks, i))
       copy_to(job, i, a, true);
-  }
 }
 
 /* If the carrier's first search is complete, the model is small, and each rider makes its own.

@@ -37,6 +37,12 @@ void tasks_activate(struct job_tasks *tasks, struct attempt *a) {
   tasks->active = a;
   if (a->role == ATTEMPT_LEADING)
     tasks->leader = a;
+  for (uint32_t i = 0; a->joint != NULL && i < tasks->plan->n_tasks; i++) {
+    const uint32_t claim = tasks->plan->task[i].claim;
+    if (claim != TS_NONE && claim > a->task->claim &&
+        claim - a->task->claim < a->joint->joint->n)
+      writable(tasks, i)->joint_task = 1 + attempt_task(a);
+  }
 }
 
 void tasks_deactivate(struct job_tasks *tasks, struct attempt *a) {
@@ -277,6 +283,12 @@ bool tasks_is_open(const struct job_tasks *tasks, uint32_t task) {
 bool tasks_is_pending(const struct job_tasks *tasks, uint32_t task) {
   return stop_lets_go_on(tasks->stop) && tasks_is_open(tasks, task) &&
          tasks->at[task].failure == NULL;
+}
+
+bool tasks_is_joined(const struct job_tasks *tasks, uint32_t task) {
+  const uint32_t first = tasks->at[task].joint_task;
+  return first != 0 && tasks_is_pending(tasks, first - 1) &&
+         !tasks->at[first - 1].effort.is_alone;
 }
 
 /* The search for all queries, with the walks and proofs in its pauses, works for the tasks of

@@ -54,10 +54,11 @@ struct job_task {
   uint32_t rank; /* position in the order of completion, once it is done */
   struct job_effort effort;
   struct stages_reductions reductions; /* for its main search and its probes */
-  bool will_cover;                     /* its main search finds every safety error */
-  uint32_t partitions;                 /* 0: its main search is sequential */
-  struct sharing_witness *witness;     /* an unconfirmed path to an error, or NULL */
-  const char *failure;                 /* why a search could not begin, or NULL */
+  uint32_t joint_task; /* 1 + the task whose joint claim has this copy; 0 if none has run */
+  bool will_cover;     /* its main search finds every safety error */
+  uint32_t partitions; /* 0: its main search is sequential */
+  struct sharing_witness *witness; /* an unconfirmed path to an error, or NULL */
+  const char *failure;             /* why a search could not begin, or NULL */
   bool has_large_claim; /* that is the size of its claim, which no other method changes */
   struct attempt *suspended[JOB_ACCOUNTS]; /* by account; or NULL */
 };
@@ -104,6 +105,8 @@ void tasks_free(struct job_tasks *);
 bool tasks_is_open(const struct job_tasks *, uint32_t task);
 /* True if it is open, the job goes on, and no search for it has failed to begin. */
 bool tasks_is_pending(const struct job_tasks *, uint32_t task);
+/* True if the task is a further copy in the joint claim of one that is pending. */
+bool tasks_is_joined(const struct job_tasks *, uint32_t task);
 uint32_t tasks_count_open(const struct job_tasks *);
 /* The shares of the time that the task's main search gets for helping other open tasks. */
 uint32_t tasks_helped_shares(const struct job_tasks *, uint32_t task);

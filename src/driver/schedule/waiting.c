@@ -4,7 +4,8 @@
  * normally get no time slices. But their atoms are visible to partial order reduction, which
  * can make the shared search far larger than separate ones. In that case the carrier is also
  * searched without riders (turns.c). If it is answered while the leader still runs, the riders
- * count as waiting, and get searches of their own.
+ * count as waiting, and get searches of their own. The further copies in a joint claim get no
+ * slices either.
  */
 #include "driver/schedule/waiting.h"
 
@@ -36,6 +37,7 @@ bool waiting_includes(const struct job_tasks *tasks, uint32_t task) {
   const uint32_t n = tasks->plan->n_tasks,
                  bit = (task + n - attempt_task(tasks->leader) - 1) % n;
   return task != attempt_task(tasks->leader) && tasks_is_open(tasks, task) &&
+         !tasks_is_joined(tasks, task) &&
          (bit >= SEARCH_MAX_OBSERVED || !(passive_riders(tasks) >> bit & 1));
 }
 
