@@ -210,7 +210,7 @@ struct ts_symmetry {
   const struct ts_removals *removals;
   struct ts_place live;
   uint32_t keeps_from;
-  /* TS_NONE, or the processes from this one on are removed after all once they have all ended.
+  /* TS_NONE, or the processes from this one on are removed once they have all ended.
    * No renaming applies from then on. */
   uint32_t joined;
   bool precede_timeouts; /* the model itself makes the removals before it takes a `timeout` */

@@ -42,7 +42,8 @@ static void find_conditions(struct network *n) {
   n->mover = mover;
 }
 
-/* Each condition lists the steps that take it, and says which of them enable it too. */
+/* Each condition lists the steps that take it, and says which of them enable it too. A removal
+ * is no step here, but enables the condition of its process. */
 static void add_conditions(struct encoding *e) {
   struct network *n = e->network;
   struct bindings *steps = ARENA_ARRAY(n->arena, n->fairness->n_conditions, struct bindings);
@@ -61,7 +62,9 @@ static void add_conditions(struct encoding *e) {
     const uint32_t mark = e->graph.pending.n;
     for (uint32_t i = 0; i < steps[c].n; i++)
       encoding_push(e, ROLE_OPERAND, steps[c].at[i].term, steps[c].at[i].key);
-    encoding_add_part(e, label_of(VERTEX_GOAL, 0, n->fairness->condition[c].is_strong), mark);
+    const struct ts_fair_condition *own = &n->fairness->condition[c];
+    encoding_add_part(e, label_of(VERTEX_GOAL, 0, own->is_strong | own->is_of_process << 1),
+                      mark);
   }
 }
 

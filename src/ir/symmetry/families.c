@@ -3,7 +3,8 @@
  * A *family* is a set of cells, of channels, or of values of one cell, that have the same
  * colour. It only stands for the data: the renaming that swaps two keys `key[0]` and `key[1]`
  * moves all that belongs to them. Small families are best, since a large one is often the
- * product of two, such as the cells of a matrix.
+ * product of two, such as the cells of a matrix. Values come last, since the cell that has them
+ * would be singled out, and so drop out of its own class.
  */
 #include "ir/symmetry/group.h"
 
@@ -76,9 +77,11 @@ bool families_changes_choice(const struct encoding *e, const uint32_t *map) {
 
 /* ---- the choice ---- */
 
-static bool may_be_member(const struct encoding *e, uint32_t v) {
+static bool may_be_member(const struct encoding *e, uint32_t v, bool of_values) {
   const enum vertex_kind kind = encoding_kind(e, v);
-  return kind == VERTEX_CHANNEL || kind == VERTEX_VALUE ||
+  if (of_values)
+    return kind == VERTEX_VALUE;
+  return kind == VERTEX_CHANNEL ||
          (kind == VERTEX_CELL &&
           e->network->terms.cell[e->graph.vertex.at[v].origin].channel == TS_NONE);
 }
@@ -92,7 +95,7 @@ static bool is_moved(const struct group *g, uint32_t vertex) {
 }
 
 /* The least is best. After the size come the names: data that belongs to no member of another
- * class, channels and cells before values, and the order of declaration. */
+ * class, channels before cells, and the order of declaration. */
 static uint64_t rank_of(const struct group *g, uint32_t vertex, uint32_t size) {
   return (uint64_t)size << 40 | (uint64_t)is_moved(g, vertex) << 39 |
          (uint64_t)encoding_kind(&g->encoding, vertex) << 32 |
@@ -111,13 +114,13 @@ static struct family in_order(const struct encoding *e, struct entry *entry, uin
 }
 
 struct family families_next(struct group *g, const struct colouring *colour,
-                            const bool *is_tried) {
+                            const bool *is_tried, bool of_values) {
   struct encoding *e = &g->encoding;
   struct entries list = {0};
   uint64_t least = UINT64_MAX;
   uint32_t best = 0, size = 0;
   for (uint32_t v = 0; v < e->graph.n; v++)
-    if (may_be_member(e, v) && !is_tried[v])
+    if (may_be_member(e, v, of_values) && !is_tried[v])
       *ARENA_PUSH(e->network->arena, &list) = (struct entry){
           colour->of[v], encoding_kind(e, v) == VERTEX_VALUE ? e->graph.vertex.at[v].origin : 0,
           v};

@@ -12,6 +12,9 @@
  * processes above the largest number that it can tell apart are removed once all of them have
  * ended, and the gate shuts. If it uses `timeout`, they stay, and a counterexample gets the
  * removals back.
+ *
+ * Fairness applies to removals too, so under it they all stay as they are. Renamings then fix
+ * each process that can be removed, and the first removal shuts the gate.
  */
 #include "ir/symmetry/network.h"
 
@@ -129,6 +132,8 @@ bool network_cover(struct network *n, bool skips_setup) {
 
 enum { MAX_ATOMS = 10 /* the most atoms of a claim whose letters are enumerated */ };
 
+static const char fair_removals[] = "fairness applies to the steps in which processes end";
+
 struct removals {
   uint32_t first, end;                  /* the processes that can be removed */
   bool *is_removable;                   /* by proctype */
@@ -220,6 +225,10 @@ static void check_waiting(struct removals *r, const struct ir_model *m) {
   }
 }
 
+static bool is_fair(const struct network *n) {
+  return n->model->merging != TS_MERGE_DEFAULT;
+}
+
 /* Looks for a way to notice that the processes from `first` on are not removed. */
 static struct removals find_observers(const struct network *n, uint32_t first) {
   const struct ir_model *m = n->model;
@@ -244,9 +253,8 @@ static struct removals find_observers(const struct network *n, uint32_t first) {
   for (uint32_t i = 0; i < m->claims.n; i++)
     if (!m->claims.at[i].stutter_invariant)
       notice(&r, "a claim may count the steps in which processes end", (struct span){0});
-  if (m->merging != TS_MERGE_DEFAULT)
-    notice(&r, "fairness applies to the steps in which processes end",
-           n->actor[first].process->span);
+  if (is_fair(n) && m->renamed != IR_RENAMES_ALL)
+    notice(&r, fair_removals, n->actor[first].process->span);
   if (r.join != NULL || r.timeout != NULL)
     check_waiting(&r, m);
   return r;
@@ -264,7 +272,13 @@ void network_find_removals(struct network *n) {
   n->waits_for_removals = r.timeout != NULL;
   if (r.join != NULL) {
     n->joined = r.joined;
-    n->join = r.join->span;
+    n->join = (struct ts_obstacle){"processes end in a fixed order, which _nr_pr can show",
+                                   ir_position(r.join->span)};
+  }
+  if (is_fair(n)) {
+    n->joined = n->n_actors - 1;
+    n->join =
+        (struct ts_obstacle){fair_removals, ir_position(n->actor[n->joined].process->span)};
   }
 }
 
@@ -369,6 +383,8 @@ static struct ir_expr *removal_guard(const struct network *n, bool is_never) {
  */
 uint32_t network_disable_removals(struct network *n) {
   struct ir_model *m = n->model;
+  if (is_fair(n))
+    return TS_NONE;
   const bool is_never =
       m->removes_ended && !ir_model_uses(m, IR_TIMEOUT) && find_observers(n, 0).cause == NULL;
   if (!is_never && n->first_removable == n->n_actors)

@@ -186,12 +186,16 @@ static bool find_swaps(struct finder *f) {
   return kept > first;
 }
 
-/* The values of one cell might be mapped to those of another, which are not in the family. */
-static bool stays_in_family(const struct finder *f) {
-  for (uint32_t v = f->map[f->family[0]]; v != f->family[0]; v = f->map[v])
-    if (position_of(f, v, f->n) == f->n)
+/* A ring of data must be the whole family. A rotation of part of a matrix would block the
+ * permutations of its indices, and the values of one cell might be mapped to those of another.
+ */
+static bool suits_family(const struct finder *f, uint32_t length) {
+  if (encoding_kind(&f->group->encoding, f->family[0]) == VERTEX_PROCESS)
+    return length <= f->n;
+  for (uint32_t i = 0; i < f->n; i++)
+    if (position_of(f, f->map[f->family[i]], f->n) == f->n)
       return false;
-  return true;
+  return length == f->n;
 }
 
 /* The length of the cycle of f->map through the family's first member, or 0 if the map is no
@@ -203,8 +207,8 @@ static uint32_t ring_length(struct finder *f) {
   for (uint32_t i = f->n; i < f->n + f->n_fixed; i++)
     if (f->map[f->family[i]] != f->family[i])
       return 0;
-  return length <= f->n && stays_in_family(f) && has_order(f, f->map, NULL, length) &&
-                 is_usable(f) && obeys_relations(f, NULL)
+  return suits_family(f, length) && has_order(f, f->map, NULL, length) && is_usable(f) &&
+                 obeys_relations(f, NULL)
              ? length
              : 0;
 }
@@ -293,7 +297,7 @@ static bool list_family(struct finder *f, uint32_t first) {
 
 /* Tries families of data, until one gives a class. Those that had the same colour before any
  * member was singled out would fail alike. False if there is no such family. */
-static bool add_data(struct finder *f, bool *is_tried) {
+static bool add_data(struct finder *f, bool *is_tried, bool of_values) {
   struct group *g = f->group;
   const uint32_t before = g->class.n;
   f->n = 0;
@@ -304,7 +308,7 @@ static bool add_data(struct finder *f, bool *is_tried) {
   if (!families_are_chosen(&g->encoding, &colour))
     return false;
   for (uint32_t i = 0; i < MAX_DATA_FAILURES && g->class.n == before; i++) {
-    const struct family family = families_next(g, &colour, is_tried);
+    const struct family family = families_next(g, &colour, is_tried, of_values);
     if (family.n == 0 || family.n > room)
       return false;
     memcpy(f->family, family.vertex, family.n * sizeof *f->family);
@@ -327,8 +331,9 @@ static void find_data(struct finder *f) {
   t->exhausted = &at;
   t->work = f->network->data_work;
   if (setjmp(at) == 0)
-    while (add_data(f, is_tried))
-      n_complete = f->group->class.n;
+    for (uint32_t of_values = 0; of_values < 2; of_values++)
+      while (add_data(f, is_tried, of_values))
+        n_complete = f->group->class.n;
   f->group->class.n = n_complete;
   f->network->data_work = t->work;
   t->exhausted = outer;

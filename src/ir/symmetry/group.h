@@ -37,8 +37,10 @@ struct family {
  */
 bool families_are_chosen(struct encoding *, const struct colouring *);
 bool families_changes_choice(const struct encoding *, const uint32_t *map);
-/* The best family of one colour whose vertices are not `is_tried`; n is 0 if there is none. */
-struct family families_next(struct group *, const struct colouring *, const bool *is_tried);
+/* The best family of values, or else of cells or channels, whose vertices are not `is_tried`.
+ * Its n is 0 if there is none. */
+struct family families_next(struct group *, const struct colouring *, const bool *is_tried,
+                            bool of_values);
 /* Says in `out` what the members of a class are, and writes their names. */
 void families_name(const struct encoding *, const struct class *, struct ts_class *out,
                    const char **name);

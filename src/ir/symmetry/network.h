@@ -151,9 +151,10 @@ struct network {
   struct instance_constants *constants; /* NULL in a model without instances */
   uint32_t creator;                     /* the process that runs the others, or TS_NONE */
   /* The processes from first_removable on can be removed behind the gate. Those from `joined`
-   * on are, once all of them have ended; it is TS_NONE if no test of _nr_pr needs that. */
+   * on are, once all of them have ended; it is TS_NONE if neither a test of _nr_pr nor fairness
+   * needs that. */
   uint32_t first_removable, joined;
-  struct span join;        /* the test of _nr_pr that needs `joined` */
+  struct ts_obstacle join; /* why it is needed */
   bool waits_for_removals; /* a process uses `timeout`, and some process can be removed */
   struct ts_obstacle *obstacle;
 };

@@ -580,8 +580,7 @@ struct ts_obstacle group_obstacle(struct machine *machine, struct preserved pres
   if (is_symmetric(&d, d.item.n))
     return (struct ts_obstacle){"the processes can neither be swapped nor rotated", {0}};
   if (n->joined != TS_NONE && !is_symmetric(&d, 0))
-    return (struct ts_obstacle){"processes end in a fixed order, which _nr_pr can show",
-                                ir_position(n->join)};
+    return n->join;
   const struct reading reading = open_reading(n);
   defer_scans(&d, &reading);
   const uint32_t culprit = find_culprit(&d);

@@ -272,13 +272,13 @@ static void keep_ended_processes(struct analysis *a) {
   for (uint32_t i = 0; i < a->out->n_groups; i++)
     has_group |= a->out->group[i]->n_classes > 0 || a->out->joint[i] != NULL;
   a->out->keeps_from = has_group ? network_disable_removals(n) : TS_NONE;
+  a->out->joined = has_group ? n->joined : TS_NONE;
   if (a->out->keeps_from == TS_NONE)
     return;
   struct ts_removals *removals = ARENA_ARRAY(n->model->arena, n->n_actors, struct ts_removals);
   for (uint32_t i = 0; i < n->n_actors; i++)
     removals[i] = network_removals(n, i);
   a->out->removals = removals;
-  a->out->joined = n->joined;
   a->out->precede_timeouts = n->waits_for_removals;
   a->out->live = group_place(n, n->model->live_slot);
 }

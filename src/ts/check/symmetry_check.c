@@ -227,7 +227,7 @@ static const char *difference(struct symmetry_check *c, const struct ts_renaming
   const struct ts *ts = c->forward.inner;
   struct ts_batch *own = &c->own.batch;
   const struct ts_symmetry *s = ts->shape->symmetry;
-  const bool is_joining = s->removals != NULL && s->joined != TS_NONE;
+  const bool is_joining = s->joined != TS_NONE;
   if (!keeps_all_steps(c, r, length))
     return "a property of steps";
   for (uint32_t i = 0; i < own->n; i++) {

@@ -65,9 +65,9 @@ ltl decides { forall (s : Site) { <> (site[s] == COMMIT || site[s] == ABORT) } }
 ltl commits { forall (s : Site) { [] (vote[s] -> <> (site[s] == COMMIT)) } }
 """
 
-STORE = """#define Tx 0 .. 1
+STORE = """#define Tx 0 .. T-1
 #define Key 0 .. 1
-byte store[2], snap[2][2]; bool open[2];
+byte store[2], snap[T][2]; bool open[T];
 active proctype db() {
   do
   :: any (t : Tx) d_step { !open[t] -> open[t] = true; each (k : Key) { snap[t][k] = store[k] } }
@@ -76,6 +76,20 @@ active proctype db() {
   od
 }
 ltl closes { forall (t : Tx) { [] (open[t] -> <> !open[t]) } }
+"""
+
+ELECTION = """#define Node 0 .. N-1
+mtype = { FOLLOWER, CANDIDATE, LEADER };
+mtype role[N] = FOLLOWER; byte voted[N] = 255;
+active proctype next() {
+  do
+  :: any (n : Node) fair d_step { role[n] == FOLLOWER && voted[n] == 255 -> role[n] = CANDIDATE; voted[n] = n }
+  :: any (n : Node, c : Node where c != n) d_step { voted[n] == 255 && role[c] == CANDIDATE -> voted[n] = c }
+  :: any (n : Node) fair d_step { role[n] == CANDIDATE && 2 * count (k : Node) { voted[k] == n } > N ->
+       role[n] = LEADER }
+  :: forall (n : Node) { voted[n] != 255 } -> END
+  od
+}
 """
 
 # `kept` has its initial 0 until late, so among the first states none is a renaming of another by the two values.
@@ -184,7 +198,7 @@ def check_other_searches_for_cycles_drop_it_and_say_so(t):
 def check_the_copies_of_a_divided_formula_share_a_search(t):
     answer = t.check(t.file("m.pml", QUEUE), "-D", "N=9", "--claim", "fifo", *PLANNED)
     assert len(answer["claims"]) == 72 and answer["symmetry"]["order"] == math.factorial(9), answer["symmetry"]
-    assert sum(claim["shared"] for claim in answer["claims"]) > 36 and answer["audit"]["sampled"] > 0
+    assert sum(claim["shared"] for claim in answer["claims"]) == 71 and answer["audit"]["sampled"] > 0
     assert {claim["symmetry"]["order"] for claim in info(t, "m.pml", "-D", "N=9")["claim_symmetry"]} == {362880}
 
 
@@ -214,8 +228,22 @@ def check_one_process_is_symmetric_over_its_ranges(t):
 
 
 def check_keys_values_and_transactions(t):
-    agree(t, t.file("m.pml", STORE), "--claim", "closes", status=0, order=2 * 2 * 6)
-    assert "permutations of the values 1 to 3 of store[0]" in t.run("info", "m.pml").stdout
+    agree(t, t.file("m.pml", STORE), "-D", "T=2", "--claim", "closes", status=0, order=2 * 2 * 6)
+    assert "permutations of the values 1 to 3 of store[0]" in t.run("info", "m.pml", "-D", "T=2").stdout
+
+
+def check_a_class_of_values_takes_no_member_from_another(t):
+    assert info(t, t.file("m.pml", ELECTION), "-D", "N=5", "-D", "END=skip")["symmetry"]["order"] == 120
+    assert info(t, t.file("m.pml", STORE), "-D", "T=4")["symmetry"]["order"] == 24 * 2 * 6
+
+
+def check_a_process_that_ends_stays_in_place_under_fairness(t):
+    for formula, status in ("<> (voted[n] != 255)", 0), ("<> (role[n] == LEADER)", 1):
+        for end in "break", "assert(_nr_pr == 1); break":
+            agree(t, t.file("m.pml", ELECTION), "-D", "N=3", "-D", f"END={end}", "--ltl",
+                  "forall (n : Node) { %s }" % formula, status=status, order=6)
+    t.file("m.pml", "byte n; active [3] fair proctype P() { n++ }\nltl p { <> (n == 3) }")
+    assert "in which processes end" in t.check("m.pml", *NAMED)["symmetry"]["obstacle"]["cause"]
 
 
 def check_info_names_the_obstacle_to_data(t):
