@@ -5,9 +5,10 @@
 #include <string.h>
 
 bool symmetry_applies(const struct ts_group *g, const uint8_t *state) {
-  if (g->live.bytes > 0 && state[g->live.offset] != g->n_processes)
+  const uint32_t live = g->live.bytes > 0 ? state[g->live.offset] : g->n_processes;
+  if (live < g->min_live || live > g->n_processes)
     return false;
-  for (uint32_t i = 0; i < g->n_processes; i++) {
+  for (uint32_t i = 0; i < live; i++) {
     const struct ts_replica *p = &g->process[i];
     if (p->is_covered != NULL && !p->is_covered[symmetry_read(p->location, state)])
       return false;

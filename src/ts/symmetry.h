@@ -162,9 +162,10 @@ struct ts_group {
   uint32_t n_members;
   const char *const *name; /* by member */
   struct ts_parts parts;
-  /* Renamings apply while `live` counts all processes, and each is at a covered location. */
+  /* Renamings apply while `live` counts at least min_live processes, and each of these is at a
+   * covered location. */
   struct ts_place live;
-  uint32_t n_processes;
+  uint32_t min_live, n_processes;
   const struct ts_replica *process;
   uint32_t n_features;
   const struct ts_feature *feature;
@@ -211,7 +212,7 @@ struct ts_symmetry {
   struct ts_place live;
   uint32_t keeps_from;
   /* TS_NONE, or the processes from this one on are removed once they have all ended.
-   * No renaming applies from then on. */
+   * A group's min_live says whether it applies from then on. */
   uint32_t joined;
   bool precede_timeouts; /* the model itself makes the removals before it takes a `timeout` */
 };

@@ -174,8 +174,8 @@ void symmetry_find_keys(const struct ts_group *g, const struct ts_origin *origin
   else
     compute_keys(g, state, keys);
   if (claim_state != NULL) {
-    const uint32_t *first = &g->parts.first_role[*claim_state - g->parts.first_state];
-    add_roles(g, (struct ts_link){first[0], first[1] - first[0], 0}, keys);
+    const uint32_t *first = g->parts.first_role, q = *claim_state - g->parts.first_state;
+    add_roles(g, (struct ts_link){first[q], first[q + 1] - first[q], 0}, keys);
   }
   if (keys->n_links > 0)
     break_ties(g, keys);

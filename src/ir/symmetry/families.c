@@ -135,7 +135,9 @@ struct family families_next(struct group *g, const struct colouring *colour,
       size = end - i;
     }
   }
-  return size == 0 ? (struct family){0} : in_order(e, list.at + best, size);
+  if (size == 0)
+    return (struct family){0};
+  return in_order(e, list.at + best, size);
 }
 
 /* ---- names ---- */

@@ -14,7 +14,7 @@
  * removals back.
  *
  * Fairness applies to removals too, so under it they all stay as they are. Renamings then fix
- * each process that can be removed, and the first removal shuts the gate.
+ * each process that can be removed.
  */
 #include "ir/symmetry/network.h"
 
@@ -225,7 +225,7 @@ static void check_waiting(struct removals *r, const struct ir_model *m) {
   }
 }
 
-static bool is_fair(const struct network *n) {
+bool network_is_fair(const struct network *n) {
   return n->model->merging != TS_MERGE_DEFAULT;
 }
 
@@ -253,7 +253,7 @@ static struct removals find_observers(const struct network *n, uint32_t first) {
   for (uint32_t i = 0; i < m->claims.n; i++)
     if (!m->claims.at[i].stutter_invariant)
       notice(&r, "a claim may count the steps in which processes end", (struct span){0});
-  if (is_fair(n) && m->renamed != IR_RENAMES_ALL)
+  if (network_is_fair(n) && m->renamed != IR_RENAMES_ALL)
     notice(&r, fair_removals, n->actor[first].process->span);
   if (r.join != NULL || r.timeout != NULL)
     check_waiting(&r, m);
@@ -275,7 +275,7 @@ void network_find_removals(struct network *n) {
     n->join = (struct ts_obstacle){"processes end in a fixed order, which _nr_pr can show",
                                    ir_position(r.join->span)};
   }
-  if (is_fair(n)) {
+  if (network_is_fair(n)) {
     n->joined = n->n_actors - 1;
     n->join =
         (struct ts_obstacle){fair_removals, ir_position(n->actor[n->joined].process->span)};
@@ -383,7 +383,7 @@ static struct ir_expr *removal_guard(const struct network *n, bool is_never) {
  */
 uint32_t network_disable_removals(struct network *n) {
   struct ir_model *m = n->model;
-  if (is_fair(n))
+  if (network_is_fair(n))
     return TS_NONE;
   const bool is_never =
       m->removes_ended && !ir_model_uses(m, IR_TIMEOUT) && find_observers(n, 0).cause == NULL;

@@ -54,6 +54,8 @@ const int64_t *group_known(const struct network *, uint32_t cell);
 
 /* keys.c: adds the features. */
 void group_keys(struct group *, struct ts_group *);
+/* For a group that has its keys (tables.c). */
+uint32_t group_min_live(const struct network *, const struct ts_group *);
 /* statements.c: adds the orbits of the steps, and the implications between statements. */
 void group_statements(struct group *, struct ts_group *);
 

@@ -205,6 +205,8 @@ void network_settle_values(struct network *);
 /* Sets node.is_covered. With `skips_setup`, the gate also waits for the code with which `init`
  * prepares the data. False if that makes no difference. */
 bool network_cover(struct network *, bool skips_setup);
+/* True if fairness to processes or marks may apply. */
+bool network_is_fair(const struct network *);
 /* Finds out which removals the model waits for. */
 void network_find_removals(struct network *);
 /* Refuses the model if it can tell that processes are not removed. */

@@ -114,9 +114,10 @@ static bool find_obstacle(struct analysis *a, struct ts_obstacle *obstacle) {
     const struct ts_obstacle found = group_obstacle(&a->machine, a->preserved);
     has_copies = found.cause != NULL;
     *obstacle = has_copies ? found : (struct ts_obstacle){no_copies, {0}};
-    const struct ts_obstacle of_data =
-        has_copies ? (struct ts_obstacle){0} : group_data_obstacle(&a->machine, a->preserved);
-    *obstacle = of_data.cause != NULL ? of_data : *obstacle;
+    if (!has_copies) {
+      const struct ts_obstacle of_data = group_data_obstacle(&a->machine, a->preserved);
+      *obstacle = of_data.cause != NULL ? of_data : *obstacle;
+    }
   }
   t->exhausted = outer;
   t->work = work;
@@ -138,6 +139,7 @@ static struct ts_group *explain(struct analysis *a) {
 static struct ts_group *tables_of(struct group *g) {
   struct ts_group *out = group_tables(g);
   group_keys(g, out);
+  out->min_live = group_min_live(g->encoding.network, out);
   group_statements(g, out);
   return out;
 }

@@ -311,20 +311,19 @@ static struct ts_replica make_replica(const struct network *n, const struct acto
       .is_covered = is_always ? NULL : is_covered};
 }
 
-#ifndef NDEBUG
-/* True if the renaming reads and writes only bytes of the state. */
+/* True if the renaming reads and writes only so many bytes of the state. */
 static bool stays_within(const struct ts_renaming *r, uint32_t bytes) {
   for (uint32_t i = 0; i < r->n_copies; i++)
     if (r->copy[i].from + r->copy[i].bytes > bytes || r->copy[i].to + r->copy[i].bytes > bytes)
       return false;
   for (uint32_t i = 0; i < r->n_moves; i++) {
     const struct ts_move *move = &r->move[i];
-    if (move->from.offset + move->from.bytes > bytes || move->to + move->from.bytes > bytes)
+    if (move->from.offset + move->from.bytes > bytes || move->to + move->from.bytes > bytes ||
+        move->condition.offset + move->condition.bytes > bytes)
       return false;
   }
   return true;
 }
-#endif
 
 static void note_moved(const struct network *n, const struct ts_renaming *r,
                        struct ts_parts *p) {
@@ -387,4 +386,21 @@ struct ts_group *group_tables(struct group *g) {
   for (uint32_t i = 0; i < g->class.n; i++)
     class[i] = make_class(&g->encoding, &g->class.at[i], out, name);
   return out;
+}
+
+/* Under fairness, each renaming fixes the processes that can be removed. If it also leaves
+ * their frames alone, it still applies without them. But while processes are being started,
+ * only their count shows that the setup is not over. */
+uint32_t group_min_live(const struct network *n, const struct ts_group *g) {
+  if (!network_is_fair(n) || n->creator != TS_NONE || n->first_removable == n->n_actors)
+    return n->n_actors;
+  const uint32_t kept_bytes = g->process[n->first_removable].location.offset;
+  bool is_spared = true;
+  for (const struct ts_class *c = g->class; c < g->class + g->n_classes; c++)
+    for (uint32_t k = 0; k + 1 < c->n; k++)
+      is_spared &= stays_within(&c->renaming[k], kept_bytes);
+  for (uint32_t i = 0; i < g->n_features; i++)
+    is_spared &=
+        MAX_OF(g->feature[i].place.offset, g->feature[i].condition.offset) < kept_bytes;
+  return is_spared ? n->first_removable : n->n_actors;
 }

@@ -159,8 +159,9 @@ static bool keeps_claim(const struct symmetry_check *c, const struct ts_renaming
   for (uint32_t i = 0; i < claim->n_pairs; i++) {
     const uint32_t k =
         parts->move_pair ? r->part[parts->first_pair + i] - parts->first_pair : i;
-    if (!has_same_moves(c, (struct reader){.claim = &claim->premise[i]},
-                        (struct reader){.claim = &claim->premise[k]}, length))
+    const struct reader own = {.claim = &claim->premise[i]},
+                        image = {.claim = &claim->premise[k]};
+    if (!has_same_moves(c, own, image, length))
       return false;
   }
   const uint32_t first = symmetry_first_state(c->group, claim);

@@ -39,11 +39,12 @@ active [N] proctype user() {
 ltl fifo { forall (i : User, j : User where i != j) { [] (ahead[i][j] -> (owner != j U owner == i)) } }
 """
 
-# The baton starts with station 0, so the formula holds for that one alone.
-RELAY = """byte holder; bool had[N];
-active [N] proctype station() { end: false }
-active proctype relay() { do :: any (k : 0 .. N-1) d_step { holder != k -> holder = k; had[k] = true } od }
-ltl live { forall (i : 0 .. N-1, j : 0 .. N-1) { <> (holder == i || had[i] && had[j]) } }
+# The baton starts with station 0, so only the copies for i = 0 fail.
+RELAY = """#define Station 0 .. N-1
+byte holder; bool had[N];
+active proctype relay() { do :: any (k : Station) d_step { holder != k -> had[holder] = true; holder = k } od }
+ltl live { forall (i : Station, j : Station where i != j) {
+  [] (had[i] && count (k : Station) { had[k] } == 1 -> <> had[j]) } }
 """
 
 TWO_PHASE = """#define Site 0 .. 5
@@ -207,7 +208,7 @@ def check_each_copy_of_a_divided_formula_has_its_own_verdict(t):
     t.file("m.pml", RELAY)
     plain, renamed = (t.check("m.pml", "-D", "N=9", "--claim", "live", *way, "--force", status=1)["claims"]
                       for way in (["--plan", "none"], NAMED))
-    assert [c["verdict"] for c in plain] == [c["verdict"] for c in renamed] == ["verified"] * 9 + ["violated"] * 72
+    assert [c["verdict"] for c in plain] == [c["verdict"] for c in renamed] == ["violated"] * 8 + ["verified"] * 64
 
 
 def check_a_checkpoint_goes_on_among_renamed_goals(t):
@@ -235,6 +236,15 @@ def check_keys_values_and_transactions(t):
 def check_a_class_of_values_takes_no_member_from_another(t):
     assert info(t, t.file("m.pml", ELECTION), "-D", "N=5", "-D", "END=skip")["symmetry"]["order"] == 120
     assert info(t, t.file("m.pml", STORE), "-D", "T=4")["symmetry"]["order"] == 24 * 2 * 6
+
+
+def check_renaming_goes_on_after_a_fixed_process_has_ended(t):
+    t.file("m.pml", LOCK + "init { skip }")
+    for fairness, status in ("strong", 0), ("weak", 1):
+        agree(t, "m.pml", "--ltl", SERVED, "--fairness", fairness, status=status, order=6)
+    assert stored(t.check("m.pml", "-D", "N=8", "--ltl", SERVED, "--fairness", "strong", *NAMED)) < 500
+    t.file("m.pml", LOCK + "init { byte seen = 255; d_step { owner != 255 -> seen = owner }; owner != seen }")
+    agree(t, "m.pml", "--ltl", SERVED, "--fairness", "weak", status=1, order=6)
 
 
 def check_a_process_that_ends_stays_in_place_under_fairness(t):
