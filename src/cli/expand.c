@@ -27,13 +27,24 @@ static bool parses(struct loaded *l, const char *text, struct diag *diag) {
   return false;
 }
 
+/* In Spin, a discarded candidate would be a run that deadlocks. */
+static bool discards(const struct ir_model *m, struct diag *diag) {
+  if (m->starts.filter.source == NULL)
+    return false;
+  diag_error(diag, m->starts.filter,
+             "cairn expand cannot write a condition that discards a candidate of 'initially'");
+  diag_hint(diag, "Spin would report a deadlock there; make only choices that satisfy it");
+  return true;
+}
+
 static bool print(struct loaded *l) {
   jmp_buf at;
   if (setjmp(at) != 0)
     return loaded_exhausted(l);
   arena_guard(l->arena, &at);
   struct diag *diag = diag_open(l->arena);
-  const char *text = expand_model(lower_of(l->model)->model, diag);
+  const char *text =
+      discards(l->model, diag) ? NULL : expand_model(lower_of(l->model)->model, diag);
   if (text != NULL && !parses(l, text, diag))
     text = NULL;
   arena_guard(l->arena, NULL);

@@ -12,7 +12,7 @@ driver_lib = static_library('driver', patterns, files(
   'job/reporter.c', 'job/restart.c', 'job/sets.c', 'job/shared_results.c', 'job/sharing.c', 'job/stop.c',
   'job/tasks.c', 'job/tasks_check.c',
   'lines/lines.c',
-  'load/applicable.c', 'load/buffers.c', 'load/claim_names.c', 'load/exempt.c', 'load/headers.c', 'load/loader.c',
+  'load/applicable.c', 'load/buffers.c', 'load/claim_names.c', 'load/exempt.c', 'load/headers.c', 'load/initial_states.c', 'load/loader.c',
   'load/variants.c',
   'methods/methods.c', 'methods/pilot.c', 'methods/reductions.c',
   'nets/answers.c', 'nets/audits.c', 'nets/shortcuts.c', 'nets/soundness.c',

@@ -12,6 +12,7 @@ struct ir_fairness {
   enum ir_fairness_kind kind;
   struct span span;
   const char *values; /* as in struct ts_fair_condition */
+  const char *action; /* likewise */
   uint32_t index;     /* among the marks of the template's options */
 };
 

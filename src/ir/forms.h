@@ -15,6 +15,8 @@ enum ir_form_kind {
   IR_EXISTS,
   IR_COUNT_OF,
   IR_SUM,
+  IR_LEAST,
+  IR_GREATEST,
   IR_LET, /* the call of a definition */
   IR_COPY /* the condition or summand of a quantifier for one choice of values */
 };

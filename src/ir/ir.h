@@ -308,8 +308,10 @@ void ir_explain(const struct ir_model *, const struct ir_actions *, const struct
                 struct ts_shape *);
 
 /* After ir_explain(): evaluates an expression that need not be part of the model, outside any
- * process. False if that is a model error, or needs more than the state. */
-bool ir_query(const struct ts_shape *, const struct ir_expr *, const uint8_t *state, int32_t *);
+ * process. `before` is what IR_OLD reads; NULL: the state. False if that is a model error, or
+ * needs more than these. */
+bool ir_query(const struct ts_shape *, const struct ir_expr *, const uint8_t *state,
+              const uint8_t *before, int32_t *);
 
 /* The statement of an edge on one line. */
 const char *ir_edge_text(struct arena *, const struct ir_model *, const struct ir_edge *);

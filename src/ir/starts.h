@@ -6,14 +6,15 @@
  *
  * An element that has the same value in all starts gets that as its declared one. The others,
  * and the parts of channels that are not always 0, are the *cells* of a table. Their declared
- * value is 0, so an analysis of initial values must consult the table too. Read ir.h first.
+ * value is 0, so an analysis of initial values must consult the table too. If the starts are
+ * many, they are a set (ts/starts.h), and the table has only one row, for the cells that the
+ * set lacks. Read ir.h first.
  */
 #ifndef CAIRN_IR_STARTS_H
 #define CAIRN_IR_STARTS_H
 
 #include "ir/types.h"
-
-#define IR_MAX_STARTS (1u << 20)
+#include "ts/starts.h"
 
 struct ir_start_cell {
   const struct ir_variable *variable; /* or NULL, and then it is part of the channel */
@@ -24,9 +25,13 @@ struct ir_start_cell {
 
 struct ir_starts {
   struct ir_model *setup; /* NULL once the starts are known, or if there is none */
-  uint32_t n, n_cells;    /* n is 0 if the model has just its declared values */
+  uint32_t n,
+      n_cells; /* n counts the rows; it is 0 if the model has just its declared values */
   const struct ir_start_cell *cell;
   const int32_t *value;         /* by start, and then by cell */
+  struct ts_starts *set;        /* may be NULL */
+  const uint32_t *cell_of;      /* by cell of the set: that of the table */
+  struct span filter;           /* a condition that has discarded some candidate, if any */
   const struct ts_fault *fault; /* what the setup has raised in its only start; or NULL */
 };
 
@@ -36,6 +41,12 @@ static inline int32_t ir_start_value(const struct ir_starts *s, uint32_t start, 
 
 /* The slot of a cell, in a model that is laid out. */
 uint32_t ir_start_slot(const struct ir_start_cell *);
+/* True if the initial value of a process's variable may differ between starts. */
+bool ir_starts_reach_locals(const struct ir_model *);
+/* Rewrites each compound condition of a setup that alone decides whether its run goes on, so
+ * that every operand is a step. The paths through a conjunction of disjunctions would multiply.
+ */
+void ir_split_filters(struct ir_model *setup);
 /* The cell of an element of a global, or TS_NONE if its declared value holds. */
 uint32_t ir_start_cell_of(const struct ir_starts *, const struct ir_variable *,
                           uint32_t element);

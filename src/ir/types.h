@@ -112,6 +112,8 @@ struct ir_channel {
  *   FREE_SPACE    a                  how many more messages fit into it; 0 for a rendezvous
  *   POLL          operation          1 if the receive is executable; one that keeps its
  *                                    message must not be on a rendezvous channel
+ *   MESSAGE       a, message         a field of a message in channel a, or whether there is a
+ *                                    message at that position. 0 if there is no such field
  *   ELSE          -                  only as a guard: 1 if no earlier edge of the location is
  *                                    executable; a rendezvous send needs a partner for that
  *   TIMEOUT       -                  1 if no process has an executable edge while TIMEOUT is 0
@@ -119,8 +121,9 @@ struct ir_channel {
  *   C_EXPR        fragment           the value of embedded C (embedded.h)
  *   EXCLUSIVE     exclusion, a       the channel number a; a model error if another process
  *                                    has an `xr` or `xs` claim on this use
- *   OLD           a                  only in an atom with `is_of_steps`, and never nested: the
- *                                    value of a before the step. In a single state, that of a
+ *   OLD           a                  only in a query or an atom with `is_of_steps`, and never
+ *                                    nested: the value of a before the step. In a single state,
+ *                                    that of a
  */
 enum ir_expr_kind {
   IR_CONST,
@@ -155,6 +158,7 @@ enum ir_expr_kind {
   IR_C_EXPR,
   IR_EXCLUSIVE,
   IR_OLD,
+  IR_MESSAGE,
   IR_EXPR_KINDS
 };
 
@@ -165,6 +169,39 @@ static inline bool ir_is_special(enum ir_expr_kind kind) {
 struct ir_operation;
 struct ir_exclusion;
 struct ir_fragment;
+
+struct ir_range {
+  int32_t low, high;
+};
+
+/* A value with several uses, such as an argument of a `let`. Each use is a SHARED node with the
+ * same operand, so the expression is an acyclic graph, and as a tree may be exponentially
+ * larger. The outermost SHARED node opens a *scope*, in which each value is computed on its
+ * first use. Nothing else has several paths to it, and no value is used both inside and outside
+ * an OLD.
+ *
+ * SHARED is the identity, so a pass needs no rule to be correct. To be fast, it must either use
+ * ir_visit_expr() or ir_any_subexpr(), or stop where ir_is_vast() holds. */
+struct ir_shared {
+  uint32_t number; /* unique in its scope, and above those of the values that it uses */
+  uint32_t size;   /* its nodes as a tree; it saturates */
+  struct ir_range range;
+};
+enum { IR_MAX_SHARED = 1 << 14 /* in one scope */, IR_VAST = 1 << 12 /* a size */ };
+
+struct ir_message {
+  uint32_t position, field; /* the field is TS_NONE in a test of the position */
+  struct ir_range range;
+  const char *name; /* for reports: the name that is bound to it, or NULL */
+};
+
+/* The operand of an OVER joins one copy of an expression for each position in a channel. They
+ * form a balanced tree, whose left half is the smaller. The copies differ only in the positions
+ * of their MESSAGE nodes, and one without a message has no effect on the result. */
+struct ir_messages {
+  enum ir_expr_kind joint;
+  uint32_t n_copies;
+};
 
 /* A term of the source text that is lowered to several nodes. All of them have its span, but
  * only the outermost has its value, and that one is marked. */
@@ -203,6 +240,9 @@ struct ir_expr {
     const struct ir_operation *operation;
     const struct ir_exclusion *exclusion;
     const struct ir_fragment *fragment;
+    const struct ir_shared *shared;
+    const struct ir_message *message;
+    const struct ir_messages *messages;
     const char *label; /* for IR_TERM_LABEL */
     struct ir_expr *c;
   };
@@ -213,6 +253,30 @@ struct ir_expr {
 /* The third operand, or NULL. */
 static inline const struct ir_expr *ir_third(const struct ir_expr *e) {
   return e->kind == IR_COND ? e->c : NULL;
+}
+
+/* True for the operators that only say something about their operand, whose value they have. */
+static inline bool ir_is_identity(enum ir_expr_kind kind) {
+  return kind == IR_SHARED || kind == IR_OVER;
+}
+
+/* True for a shared value that is too large to be traversed as a tree. NULL is allowed. */
+static inline bool ir_is_vast(const struct ir_expr *e) {
+  return e != NULL && e->kind == IR_SHARED && e->shared->size > IR_VAST;
+}
+
+/* The shared values that a traversal has met in one scope. */
+struct ir_seen {
+  uint64_t bit[IR_MAX_SHARED / 64];
+};
+
+/* Adds a SHARED node's value to the set. False if it was there. */
+static inline bool ir_see(struct ir_seen *seen, const struct ir_expr *e) {
+  const uint64_t bit = UINT64_C(1) << e->shared->number % 64;
+  uint64_t *word = &seen->bit[e->shared->number / 64];
+  const bool is_new = (*word & bit) == 0;
+  *word |= bit;
+  return is_new;
 }
 
 /* The expression that the author has written where this one stands. */
@@ -242,7 +306,7 @@ static inline const struct ir_operation *ir_polled(const struct ir_expr *e) {
 }
 
 /* True if `holds` is true of the expression or of any subexpression. The operands of a POLL's
- * operation are not visited; `holds` must handle them. */
+ * operation are not visited; `holds` must handle them. Shared values are searched once. */
 bool ir_any_subexpr(const struct ir_expr *,
                     bool (*holds)(const struct ir_expr *, const void *context),
                     const void *context);
@@ -297,9 +361,6 @@ uint32_t ir_type_bytes(const struct ir_type *);
 
 /* Bounds on the value of an expression, derived from types alone. They serve to omit checks
  * that cannot fail. */
-struct ir_range {
-  int32_t low, high;
-};
 struct ir_range ir_range(const struct ir_expr *);
 /* The range of an operator's result. For a unary operator, pass `a` twice. */
 struct ir_range ir_range_of_operator(enum ir_expr_kind, struct ir_range a, struct ir_range b);

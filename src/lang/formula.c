@@ -490,13 +490,20 @@ static bool is_balanced(const struct source *source) {
   return depth == 0;
 }
 
+/* A condition on a step is reachable if the property of steps that forbids it fails. */
+static bool is_step_goal(const struct language *language, struct ir_model *m,
+                         const struct source *goal) {
+  return language->is_of_steps != NULL && language->is_of_steps(m, goal);
+}
+
 /* A formula that only the language can parse is negated as text, so its messages point at the
  * whole goal. */
 static bool add_negation(const struct language *language, struct ir_model *m, struct diag *diag,
                          const struct source *goal, struct language_atoms atoms) {
   const uint32_t n_errors = diag_errors(diag);
-  const struct source *text =
-      goal_source(m->arena, arena_printf(m->arena, "!(%s)", goal->text));
+  const struct source *text = goal_source(
+      m->arena, arena_printf(m->arena, "%s!(%s)", is_step_goal(language, m, goal) ? "[] " : "",
+                             goal->text));
   if (language->add_formula == NULL ||
       !is_balanced(atoms.expanded != NULL ? atoms.expanded : goal) ||
       !language->add_formula(m, diag, text, text->text, atoms.premises))
@@ -512,7 +519,9 @@ static bool add_goal(const struct language *language, struct ir_model *m, struct
   const struct source *formula = NULL;
   if (language->expand != NULL)
     atoms.expanded = language->expand(m, goal_source(m->arena, goal));
-  if (!read_goal(m->arena, diag, goal, &atoms, &claims, &formula))
+  if (is_step_goal(language, m, goal_source(m->arena, goal)))
+    formula = goal_source(m->arena, goal);
+  else if (!read_goal(m->arena, diag, goal, &atoms, &claims, &formula))
     return false;
   set_claims(m, claims);
   if (formula == NULL)

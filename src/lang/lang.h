@@ -142,6 +142,10 @@ struct language {
   struct ir_expr *(*read)(struct ir_model *, struct diag *, const struct source *);
   /* Like `read`, for a proposition of a formula or an automaton. NULL: use `read`. */
   struct ir_expr *(*read_atom)(struct ir_model *, struct diag *, const struct source *);
+  /* Like `read`, but the expression may have an IR_OLD; and whether a valid one has. Both may
+   * be NULL. */
+  struct ir_expr *(*read_step)(struct ir_model *, struct diag *, const struct source *);
+  bool (*is_of_steps)(struct ir_model *, const struct source *);
 
   /* Adds the claims of a formula that only this language can parse, or reports its errors.
    * False if it is no such formula. May be NULL. */

@@ -103,14 +103,47 @@ static const struct ts_code backward = {.predecessors = predecessors,
 
 /* ---- opening and closing ---- */
 
+struct start_row {
+  const struct ts_shape *shape;
+  const struct ir_starts *starts;
+  uint8_t *row;
+};
+
 /* Slicing has left some slots without bits. */
+static void write_cell(const struct start_row *r, uint32_t cell, int32_t value) {
+  const struct ts_slot *slot = &r->shape->slot[ir_start_slot(&r->starts->cell[cell])];
+  if (slot->bits > 0)
+    ts_write(r->row + slot->offset, slot->bytes, (uint32_t)value);
+}
+
+static void write_cell_of_set(void *context, uint32_t cell, int32_t value) {
+  const struct start_row *r = context;
+  write_cell(r, r->starts->cell_of[cell], value);
+}
+
+/* NOLINTNEXTLINE(readability-non-const-parameter): it is written through `r` */
 static void choose_start(const struct ts *ts, uint32_t which, uint8_t *row) {
   const struct ir_starts *s = &((const struct native *)ts->self)->interpreted.m->model->starts;
-  for (uint32_t k = 0; k < s->n_cells; k++) {
-    const struct ts_slot *slot = &ts->shape->slot[ir_start_slot(&s->cell[k])];
-    if (slot->bits > 0)
-      ts_write(row + slot->offset, slot->bytes, (uint32_t)ir_start_value(s, which, k));
+  struct start_row r = {ts->shape, s, row};
+  for (uint32_t k = 0; k < s->n_cells; k++)
+    write_cell(&r, k, ir_start_value(s, s->set != NULL ? 0 : which, k));
+  if (s->set != NULL)
+    starts_read(s->set, which, write_cell_of_set, &r);
+}
+
+static void describe_starts(const struct ir_model *m, struct ts_shape *shape) {
+  const struct ir_starts *s = &m->starts;
+  shape->starts = s->set;
+  if (s->n > 0 && s->fault == NULL)
+    shape->n_chosen = s->set != NULL ? s->set->digits : arena_printf(m->arena, "%u", s->n);
+  if (s->set == NULL || ir_starts_reach_locals(m))
+    return;
+  uint32_t *slot = ARENA_ARRAY(m->arena, s->set->n_cells + 1, uint32_t);
+  for (uint32_t k = 0; k < s->set->n_cells; k++) {
+    slot[k] = ir_start_slot(&s->cell[s->cell_of[k]]);
+    slot[k] = shape->slot[slot[k]].bits > 0 ? slot[k] : TS_NONE;
   }
+  shape->start_slot = slot;
 }
 
 static void open_code(struct native *native, struct text *source,
@@ -158,6 +191,7 @@ static struct native *open_shape(struct ir_model *model, const struct ts_stepper
   if (native_emit(model, native->interpreted.m->actions, shape, options, &source)) {
     native->emit = clock_now() - begin;
     native->ts.shape = shape;
+    describe_starts(model, shape);
     if (model->starts.fault != NULL)
       add_fault(model->arena, shape, model->starts.fault);
     if (model->embedded != NULL)
@@ -368,6 +402,29 @@ static void ensure_property(struct ir_model *model) {
   model->n_properties = model->property_capacity = 1;
 }
 
+struct kept_start {
+  const uint32_t *cell_of;
+  int32_t *value;
+};
+
+static void keep_cell(void *context, uint32_t cell, int32_t value) {
+  const struct kept_start *kept = context;
+  kept->value[kept->cell_of[cell]] = value;
+}
+
+/* Makes one start the only one. */
+static void keep_start(struct ir_model *model, uint32_t which) {
+  struct ir_starts *s = &model->starts;
+  struct kept_start kept = {s->cell_of, ARENA_ARRAY(model->arena, s->n_cells + 1, int32_t)};
+  for (uint32_t k = 0; k < s->n_cells; k++)
+    kept.value[k] = ir_start_value(s, s->set != NULL ? 0 : which, k);
+  if (s->set != NULL)
+    starts_read(s->set, which, keep_cell, &kept);
+  s->value = kept.value;
+  s->set = NULL;
+  s->n = MIN_OF(s->n, 1);
+}
+
 /* If the initial values raise a model error, the model is compiled again as a single state that
  * reports this error. */
 struct native *native_open(struct ir_model *model, const struct native_options *options,
@@ -381,10 +438,7 @@ struct native *native_open(struct ir_model *model, const struct native_options *
   failing.failed_start = fault + 1;
   native_close(native);
   ensure_property(model);
-  if (model->starts.n > 1) {
-    model->starts.value += (size_t)start * model->starts.n_cells;
-    model->starts.n = 1;
-  }
+  keep_start(model, start);
   return open_model(model, &failing, budget, failure);
 }
 

@@ -1,8 +1,9 @@
 /* starts.c - searches the setup of a model breadth-first, and tabulates its outcomes. See
  * starts.h.
  *
- * The first run of the setup that blocks or fails ends the search, and its last state becomes
- * the only start. So does a state from which no run ends. A loop that can be left is no error.
+ * The first run of the setup that fails, or blocks at a channel, ends the search, and its last
+ * state becomes the only start. So does a state from which no run ends or is discarded. A loop
+ * that can be left is no error.
  */
 #include "native/starts.h"
 
@@ -17,7 +18,13 @@
 #include <string.h>
 #include <xxhash.h>
 
-enum { BATCH = 64, MAX_CHAIN = 64, MAX_STEPS = 16 * IR_MAX_STARTS };
+enum {
+  BATCH = 64,
+  MAX_CHAIN = 64,
+  STEPS_PER_OUTCOME = 16,
+  STATES_PER_OUTCOME = 4,
+  MIN_STEPS = 1 << 18
+};
 
 /* ---- sets of byte strings ---- */
 
@@ -47,7 +54,8 @@ static uint32_t add_row(struct arena *arena, struct rows *rows, struct row row) 
 
 /* ---- the search ---- */
 
-/* The search records its arcs. Node 0 stands for all outcomes, and node i + 1 for state i. */
+/* The search records its arcs. Node 0 stands for all ends of runs, and node i + 1 for state i.
+ */
 enum { END_NODE = 0 };
 
 struct numbers {
@@ -64,6 +72,8 @@ struct setup {
   uint32_t n_steps;
   struct rows states, outcomes;     /* an outcome is a state without its hidden variables */
   struct numbers first_arc, target; /* by node; by arc */
+  struct row discarded;             /* the last state of a discarded run, if any */
+  const bool *varies;               /* by slot, if the outcomes are a set; else NULL */
 };
 
 static void load(struct setup *s, struct row row) {
@@ -101,18 +111,41 @@ static void fail_with(struct setup *s, uint32_t length, uint32_t number) {
                     f->is_assertion ? "an assertion fails: " : "", f->message));
 }
 
+static uint32_t location_slot(const struct setup *s) {
+  const struct ir_model *setup = s->model->starts.setup;
+  return setup->slot[0].instance->first_slot + setup->active[0]->location_slot -
+         setup->active[0]->frame_slot;
+}
+
+/* The slot's value is 0 once the process has ended. */
+static uint32_t location_in(const struct setup *s, const uint8_t *state) {
+  return (uint32_t)value_at(s, state, location_slot(s)) - 1;
+}
+
+/* The first statement at a location. */
+static struct span span_at(const struct setup *s, uint32_t location) {
+  const struct ir_process *p = s->model->starts.setup->active[0];
+  struct span span = p->span;
+  for (uint32_t i = p->n_edges; i-- > 0;)
+    span = p->edge[i].from == location ? p->edge[i].span : span;
+  return span;
+}
+
 /* Fails at the statement that is next in this state. */
 static void fail_in(struct setup *s, struct row row, const char *message) {
   load(s, row);
-  const struct ir_process *p = s->model->starts.setup->active[0];
-  const uint32_t at = (uint32_t)value_at(s, s->state,
-                                         s->model->starts.setup->slot[0].instance->first_slot +
-                                             p->location_slot - p->frame_slot) -
-                      1;
-  struct span span = p->span;
-  for (uint32_t i = p->n_edges; i-- > 0;)
-    span = p->edge[i].from == at ? p->edge[i].span : span;
-  fail(s, row.length, ir_position(span), message);
+  fail(s, row.length, ir_position(span_at(s, location_in(s, s->state))), message);
+}
+
+/* A d_step has the test of its first operation as its guard, and the operation follows. */
+static bool uses_channel(const struct ir_process *p, uint32_t location, bool follows_entry) {
+  for (const struct ir_edge *e = p->edge; e < p->edge + p->n_edges; e++)
+    if (e->from == location &&
+        (e->operation != NULL ||
+         (!follows_entry && e->role == TS_IMPLICIT &&
+          (p->location[e->to].flags & IR_IN_DSTEP) && uses_channel(p, e->to, true))))
+      return true;
+  return false;
 }
 
 static bool has_ended(const struct setup *s) {
@@ -150,9 +183,14 @@ static void expand(struct setup *s, struct row row) {
     const uint32_t node = follow(s, e.edge->length);
     *ARENA_PUSH(s->arena, &s->target) = node;
   }
-  *ARENA_PUSH(s->arena, &s->first_arc) = s->target.n;
-  if (e.n_fired == 0)
+  if (e.n_fired == 0 &&
+      uses_channel(s->model->starts.setup->active[0], location_in(s, s->parent), false)) {
     fail_in(s, row, "'initially' blocks");
+  } else if (e.n_fired == 0) {
+    s->discarded = row;
+    *ARENA_PUSH(s->arena, &s->target) = END_NODE;
+  }
+  *ARENA_PUSH(s->arena, &s->first_arc) = s->target.n;
 }
 
 /* The last state from which no run ends, or TS_NONE. All states have been expanded. */
@@ -179,7 +217,9 @@ static uint32_t find_endless(const struct setup *s) {
 
 static void check_ends(struct setup *s, bool drops_endless) {
   const uint32_t endless = find_endless(s);
-  if (s->outcomes.n == 0) {
+  if (s->outcomes.n == 0 && s->discarded.at != NULL) {
+    fail_in(s, s->discarded, "'initially' blocks: its conditions discard every candidate");
+  } else if (s->outcomes.n == 0) {
     load(s, s->states.at[0]);
     fail(s, s->states.at[0].length, ir_position(s->model->starts.setup->active[0]->span),
          "'initially' never ends");
@@ -196,8 +236,8 @@ static struct ts_batch new_batch(const struct setup *s, uint32_t capacity) {
                            .capacity = capacity};
 }
 
-/* False if there are too many steps or outcomes. */
-static bool search(struct setup *s, bool drops_endless) {
+static enum starts_listing search(struct setup *s, uint32_t most, struct row from,
+                                  bool drops_endless) {
   uint32_t fault;
   s->state = arena_alloc(s->arena, ts_stride(s->ts->shape) + 8u);
   s->parent = arena_alloc(s->arena, ts_stride(s->ts->shape) + 8u);
@@ -205,19 +245,24 @@ static bool search(struct setup *s, bool drops_endless) {
   s->ahead = new_batch(s, 2);
   for (uint32_t node = END_NODE; node <= END_NODE + 1; node++)
     *ARENA_PUSH(s->arena, &s->first_arc) = 0;
-  const uint32_t length = ts_code(s->ts)->initial(s->ts, 0, s->state);
+  if (from.at != NULL)
+    load(s, from);
+  const uint32_t length =
+      from.at != NULL ? from.length : ts_code(s->ts)->initial(s->ts, 0, s->state);
   add_row(s->arena, &s->states, (struct row){s->state, length});
   if (ts_code(s->ts)->violated(s->ts, s->state, length, 0, &fault) < s->ts->shape->n_properties)
     fail_with(s, length, fault); /* in the initial value of a local */
   for (uint32_t i = 0; i < s->states.n && s->model->starts.fault == NULL; i++) {
     arena_poll(s->arena);
     expand(s, s->states.at[i]);
-    if (s->n_steps > MAX_STEPS || s->outcomes.n > IR_MAX_STARTS)
-      return false;
+    if (s->outcomes.n > most || s->states.n > STATES_PER_OUTCOME * most)
+      return STARTS_TOO_MANY;
+    if (s->n_steps > MAX_OF(STEPS_PER_OUTCOME * most, MIN_STEPS))
+      return STARTS_TOO_LONG;
   }
   if (s->model->starts.fault == NULL)
     check_ends(s, drops_endless);
-  return true;
+  return STARTS_LISTED;
 }
 
 /* ---- the table ---- */
@@ -234,6 +279,8 @@ struct columns {
 };
 
 static bool varies(const struct setup *s, uint32_t slot, int32_t from) {
+  if (s->varies != NULL && s->varies[slot])
+    return true;
   for (uint32_t i = 0; i < s->outcomes.n; i++)
     if (value_at(s, s->outcomes.at[i].at, slot) != from)
       return true;
@@ -254,11 +301,16 @@ static bool is_handle(const struct ir_model *m, const struct ir_variable *v, uin
 }
 
 /* `own` is the setup's variable for `v`. */
+static bool is_kept(const struct setup *s, const struct ir_variable *v,
+                    const struct ir_variable *own) {
+  assert(strcmp(v->name, own->name) == 0);
+  return !v->is_hidden && uses_in_vector(s->model, v) &&
+         uses_in_vector(s->model->starts.setup, own);
+}
+
 static void add_variable(struct setup *s, struct columns *c, struct ir_variable *v,
                          const struct ir_variable *own) {
-  assert(strcmp(v->name, own->name) == 0);
-  if (v->is_hidden || !uses_in_vector(s->model, v) ||
-      !uses_in_vector(s->model->starts.setup, own))
+  if (!is_kept(s, v, own))
     return;
   int32_t *initial = ARENA_ARRAY(s->model->arena, v->length, int32_t);
   for (uint32_t i = 0; i < v->length; i++) {
@@ -288,7 +340,8 @@ static void add_channel(struct setup *s, struct columns *c, const struct ir_chan
                    ir_channel_cell(own, i, f).slot);
 }
 
-static void tabulate(struct setup *s) {
+/* Returns the slot of each cell in the setup. */
+static const uint32_t *tabulate(struct setup *s, uint32_t filter) {
   struct ir_model *m = s->model;
   const struct ir_model *setup = m->starts.setup;
   struct columns c = {0};
@@ -298,40 +351,108 @@ static void tabulate(struct setup *s) {
     add_channel(s, &c, m->channel[i], setup->channel[i]);
   int32_t *value = ARENA_ARRAY(m->arena, (size_t)s->outcomes.n * c.cell.n + 1, int32_t);
   m->starts =
-      (struct ir_starts){NULL, s->outcomes.n, c.cell.n, c.cell.at, value, m->starts.fault};
+      (struct ir_starts){.n = s->outcomes.n,
+                         .n_cells = c.cell.n,
+                         .cell = c.cell.at,
+                         .value = value,
+                         .filter = filter == TS_NONE ? (struct span){0} : span_at(s, filter),
+                         .fault = m->starts.fault};
   for (uint32_t i = 0; i < s->outcomes.n; i++)
     for (uint32_t k = 0; k < c.cell.n; k++)
       *value++ = value_at(s, s->outcomes.at[i].at, c.slot.at[k]);
+  return c.slot.at;
 }
 
 static void close_native(void *native) {
   native_close(native);
 }
 
-bool starts_find(struct ir_model *m, bool drops_endless, struct diag *diag) {
-  if (m->starts.setup == NULL)
-    return true;
-  const struct span span = m->starts.setup->active[0]->span;
+struct setup *starts_open(struct ir_model *m, struct arena *arena, struct diag *diag) {
   struct native_failure failure;
+  struct setup *s = ARENA_NEW(arena, struct setup);
   struct native *native =
       native_open(m->starts.setup, &(struct native_options){.compiler = NATIVE_NONE},
                   arena_budget(m->arena), &failure);
   if (native == NULL && failure.is_limit)
     arena_fail(m->arena);
   if (native == NULL) {
-    diag_error(diag, span, "'initially' cannot be run: %s", failure.why);
-    return false;
+    diag_error(diag, m->starts.setup->active[0]->span, "'initially' cannot be run: %s",
+               failure.why);
+    return NULL;
   }
-  struct setup s = {.model = m, .ts = native_ts(native), .arena = arena_open_nested(m->arena)};
-  arena_at_close(s.arena, close_native, native);
-  const bool fits = search(&s, drops_endless);
-  if (fits) {
-    tabulate(&s);
-  } else {
-    diag_error(diag, span, "'initially' has more than %s",
-               s.n_steps > MAX_STEPS ? "16,777,216 steps" : "1,048,576 outcomes");
-    diag_hint(diag, "let a process make some of its choices in its first steps");
-  }
+  *s = (struct setup){.model = m, .ts = native_ts(native), .arena = arena};
+  arena_at_close(arena, close_native, native);
+  return s;
+}
+
+enum starts_listing starts_list(struct setup *setup, uint32_t most, const uint8_t *from,
+                                uint32_t length, bool drops_endless) {
+  struct setup s = {
+      .model = setup->model, .ts = setup->ts, .arena = arena_open_nested(setup->arena)};
+  const enum starts_listing result =
+      search(&s, most, (struct row){from, length}, drops_endless);
+  if (result == STARTS_LISTED)
+    tabulate(&s, s.discarded.at == NULL ? TS_NONE : location_in(&s, s.discarded.at));
   arena_close(s.arena);
-  return fits;
+  return result;
+}
+
+/* ---- the outcomes as a set ---- */
+
+/* True unless the locations can be removed one by one, each when no edge leads to it. */
+static bool has_loop(struct arena *arena, const struct ir_process *p) {
+  const struct ir_edge **edge = ir_edges_in_order(arena, p);
+  const uint32_t *first = ir_edges_first(arena, p);
+  uint32_t *n_into = ARENA_ARRAY(arena, p->n_locations, uint32_t);
+  uint32_t *queue = ARENA_ARRAY(arena, p->n_locations, uint32_t), n = 0;
+  for (uint32_t k = 0; k < p->n_edges; k++)
+    n_into[edge[k]->to] += !(edge[k]->flags & IR_ENDS);
+  for (uint32_t i = 0; i < p->n_locations; i++)
+    if (n_into[i] == 0)
+      queue[n++] = i;
+  for (uint32_t i = 0; i < n; i++)
+    for (uint32_t k = first[queue[i]]; k < first[queue[i] + 1]; k++)
+      if (!(edge[k]->flags & IR_ENDS) && --n_into[edge[k]->to] == 0)
+        queue[n++] = edge[k]->to;
+  return n < p->n_locations;
+}
+
+struct starts_problem starts_problem_of(struct setup *s) {
+  const struct ir_model *setup = s->model->starts.setup;
+  const struct ir_process *p = setup->active[0];
+  bool *keeps = ARENA_ARRAY(s->arena, s->ts->shape->n_slots + 1, bool);
+  bool *is_stuck = ARENA_ARRAY(s->arena, p->n_locations, bool);
+  for (uint32_t i = 0; i < setup->n_globals; i++)
+    if (is_kept(s, s->model->global[i], setup->global[i]))
+      memset(keeps + setup->global[i]->first_slot, true, setup->global[i]->length);
+  for (uint32_t i = 0; i < s->ts->shape->n_slots; i++)
+    keeps[i] |= s->ts->shape->variable[s->ts->shape->slot[i].variable].channel != 0;
+  for (uint32_t i = 0; i < p->n_locations; i++)
+    is_stuck[i] = setup->n_channels > 0 && uses_channel(p, i, false);
+  return (struct starts_problem){s->ts, location_slot(s), keeps, is_stuck,
+                                 has_loop(s->arena, p)};
+}
+
+void starts_adopt(struct setup *s, struct ts_starts *set, const uint32_t *slot,
+                  const int32_t *value, uint32_t filter) {
+  const struct ts_shape *shape = s->ts->shape;
+  uint8_t *row = arena_alloc(s->arena, ts_stride(shape) + 8u);
+  bool *differs = ARENA_ARRAY(s->arena, shape->n_slots, bool);
+  uint32_t *cell_at = ARENA_ARRAY(s->arena, shape->n_slots, uint32_t);
+  uint32_t *cell_of = ARENA_ARRAY(s->model->arena, set->n_cells + 1, uint32_t);
+  const bool *keeps = starts_problem_of(s).is_kept;
+  for (uint32_t i = 0; i < shape->n_slots; i++)
+    if (keeps[i])
+      ts_write(row + shape->slot[i].offset, shape->slot[i].bytes, (uint32_t)value[i]);
+  for (uint32_t k = 0; k < set->n_cells; k++)
+    differs[slot[k]] = true;
+  s->varies = differs;
+  add_row(s->arena, &s->outcomes, (struct row){row, ts_stride(shape)});
+  const uint32_t *column = tabulate(s, filter);
+  for (uint32_t k = 0; k < s->model->starts.n_cells; k++)
+    cell_at[column[k]] = k;
+  for (uint32_t k = 0; k < set->n_cells; k++)
+    cell_of[k] = cell_at[slot[k]];
+  s->model->starts.set = set;
+  s->model->starts.cell_of = cell_of;
 }

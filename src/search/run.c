@@ -7,11 +7,13 @@
  * memory of embedded C, and unmatched variables (`stateful`).
  */
 #include "search/forget/first.h"
+
 #include "search/lifecycle.h"
 #include "search/migration/estimate.h"
 #include "search/parallel/parallel.h"
 #include "search/polling.h"
 #include "search/rules_traits.h"
+#include "ts/starts.h"
 
 #include "base/clock.h"
 #include "base/guard.h"
@@ -49,6 +51,8 @@ static void record_doubt(struct search *s) {
   if (external != NULL &&
       (external->doubt != TS_DOUBT_TWO_ANSWERS || s->result->error.kind == SEARCH_NO_ERROR))
     s->result->doubt = external->doubt;
+  if (!starts_are_listed(s->ts->shape->starts) && s->result->error.kind == SEARCH_NO_ERROR)
+    s->result->doubt = TS_DOUBT_UNLISTED;
   s->is_fresh_external = external != NULL && external->doubt == TS_DOUBT_NONE;
 }
 

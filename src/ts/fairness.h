@@ -19,6 +19,7 @@ struct ts_fair_condition {
   const struct ts_owner *owner;
   struct ts_position position; /* of the mark, which all its conditions share */
   const char *values;          /* those of the binders to the left of the mark, or NULL */
+  const char *action;          /* as in struct ts_call, if that is all of the option; or NULL */
   bool is_strong;
   bool is_of_process; /* the mark is on the proctype, and not on an option */
 };

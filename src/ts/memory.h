@@ -36,7 +36,8 @@ enum ts_doubt {
   TS_DOUBT_TWO_ANSWERS,  /* the code had different results in one state */
   TS_DOUBT_LATER_SEARCH, /* the code made a call that is not in the journal */
   TS_DOUBT_EARLIER_RUN,  /* the code had run before the first search, or in another load */
-  TS_DOUBT_SHARED_INPUT  /* another check may have taken the standard input */
+  TS_DOUBT_SHARED_INPUT, /* another check may have taken the standard input */
+  TS_DOUBT_UNLISTED /* without such code: the search knew only some initial states (starts.h) */
 };
 
 struct ts_external {

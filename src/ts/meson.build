@@ -2,7 +2,7 @@ ts_lib = static_library('ts', files(
   'assuming.c', 'before.c', 'claim.c', 'codec.c', 'control.c', 'facts.c', 'forward.c', 'hash.c', 'independence.c', 'list.c',
   'movers.c', 'observed.c', 'pack.c', 'patch.c', 'paths.c', 'describe/midway.c', 'describe/profile.c',
   'quotient.c', 'representative.c', 'sets.c', 'symmetry.c', 'symmetry_goals.c', 'symmetry_keys.c', 'ts.c',
-  'unmatched.c', 'words.c', 'drawn.c', 'reductions.c', 'samples.c', 'survey.c', 'stepper.c', 'recorder.c',
+  'unmatched.c', 'words.c', 'drawn.c', 'reductions.c', 'samples.c', 'starts.c', 'survey.c', 'stepper.c', 'recorder.c',
   'restricted.c',
   'check/diamond.c', 'check/layout.c', 'check/merge_dead.c', 'check/self_check.c',
   'check/checker.c', 'check/commutation.c', 'check/fingerprints.c', 'check/persistence.c', 'check/por_check.c',

@@ -46,6 +46,8 @@ const struct ts *restricted_open(const struct ts *inner, struct restriction to,
   if (to.starts.n > 0) {
     r->shape = *inner->shape;
     r->shape.n_initial = to.starts.n;
+    r->shape.starts = NULL;
+    r->shape.start_slot = NULL;
     r->forward.ts.shape = &r->shape;
     r->forward.code.initial = restricted_initial;
   }

@@ -51,6 +51,8 @@ struct ts_position { /* a position in the source text; `file` is NULL if there i
 /* One call of an inline. */
 struct ts_call {
   const char *text; /* "take(wanted)" */
+  /* If its body is a single step, its name as an *action*: "take(2)"; otherwise NULL. */
+  const char *action;
   struct ts_position position;
   const struct ts_call *outer; /* the call whose body contains this one, or NULL */
   const struct ts_call *first; /* of the copies that a binder makes of it; else itself */
@@ -372,6 +374,11 @@ struct ts_shape {
   const struct ts_unchecked *unchecked;
   uint32_t n_unchecked;
   uint32_t n_initial;
+  const char *n_chosen; /* in decimal, the outcomes of `initially`; NULL if there is none */
+  /* NULL, or these as a set (starts.h). Unless the next member is NULL too, the initial states
+   * differ only in its cells. That gives the slot of each, or TS_NONE if it has none. */
+  struct ts_starts *starts;
+  const uint32_t *start_slot;
   /* The state vector is laid out for `process_slots` processes; 0 means the model's default. An
    * event that needs more raises fault no_slot_fault - 1 (0: no event can). That is not an
    * error of the model, which has to be laid out again with more process slots. In a net,

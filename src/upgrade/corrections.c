@@ -48,8 +48,8 @@ static bool is_index(const struct ir_expr *e, const void *guard) {
 
 /* True if e applies arithmetic to a variable that the guard uses in an index. */
 static bool computes_with_index(const struct ir_expr *e, const struct ir_expr *guard) {
-  if (e == NULL || e->kind == IR_ELEMENT)
-    return false;
+  if (e == NULL || e->kind == IR_ELEMENT || ir_is_vast(e))
+    return ir_is_vast(e);
   if ((e->kind == IR_ADD || e->kind == IR_SUB || e->kind == IR_MUL) &&
       (is_index(e->a, guard) || is_index(e->b, guard)))
     return true;

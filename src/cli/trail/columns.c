@@ -56,6 +56,8 @@ struct column {
 struct columns {
   struct loaded *loaded;
   bool has_claim, is_brief;
+  const struct run_table *table;
+  const uint8_t *before; /* the state before the current row's step, or NULL */
   struct column *at;
   uint32_t n, capacity;
   struct {
@@ -391,14 +393,14 @@ static bool put_cell(struct columns *c, const struct column *column, const uint8
   const struct expression *e = column->expression;
   int32_t value = 0;
   if (e != NULL) {
-    const bool is_defined = expression_value(e, state, length, &value);
+    const bool is_defined = expression_value(e, state, length, c->before, &value);
     put(c, value_number(e->ts->shape, &e->field, value, state).at);
     return is_defined;
   }
   struct indices wanted = column->path->given;
   for (uint32_t i = 0; i < wanted.n; i++)
     if (column->path->index[i] != NULL &&
-        !expression_value(column->path->index[i], state, length, &wanted.at[i]))
+        !expression_value(column->path->index[i], state, length, c->before, &wanted.at[i]))
       return false;
   return put_items(c, column, &wanted, state);
 }
@@ -409,6 +411,8 @@ static const char *cell(void *context, uint32_t i, const uint8_t *whole, uint32_
   const uint8_t *state = c->has_claim ? ts_product_system(whole) : whole;
   c->cell.n = 0;
   c->is_brief = is_brief;
+  c->before = c->has_claim && c->table->before != NULL ? ts_product_system(c->table->before)
+                                                       : c->table->before;
   if (!put_cell(c, &c->at[i], state, length - (uint32_t)(state - whole)))
     return UNDEFINED;
   *ARENA_PUSH(c->loaded->arena, &c->cell) = '\0';
@@ -426,6 +430,7 @@ struct run_table *columns_open(struct loaded *l, const struct options *o, const 
         return NULL;
     }
   struct run_table *table = run_table_open(l->arena, c->n, cell, c);
+  c->table = table;
   for (uint32_t i = 0; i < c->n; i++)
     table->column[i].heading = c->at[i].heading;
   return table;

@@ -38,6 +38,10 @@ static struct ts_field field_of(const struct ir_expr *x) {
   const struct ts_field condition = {.n_values = 2, .values = truth};
   if (x->kind == IR_FOREIGN)
     return field_of(x->b);
+  if (ir_is_identity(x->kind) && !ir_is_vast(x))
+    return field_of(x->a);
+  if (x->kind == IR_OLD)
+    return field_of(x->a);
   if (x->kind == IR_COND) {
     const struct ts_field b = field_of(x->b), c = field_of(x->c);
     return x->b->kind == IR_CONST                           ? c
@@ -68,7 +72,8 @@ static const struct expression *read_ir(struct loaded *l, const struct source *t
   const uint32_t n_globals = m->n_globals;
   for (uint32_t i = 0; i < n_globals; i++)
     was_hidden[i] = m->global[i]->is_hidden;
-  const struct ir_expr *x = l->language->read(m, diag, text);
+  const struct ir_expr *x = (l->language->read_step != NULL ? l->language->read_step
+                                                            : l->language->read)(m, diag, text);
   if (x == NULL || diag_errors(diag) > 0)
     return reject(l, diag);
   for (uint32_t i = 0; i < n_globals; i++)
@@ -108,9 +113,9 @@ const struct expression *expression_read(struct loaded *l, const struct source *
 }
 
 bool expression_value(const struct expression *e, const uint8_t *state, uint32_t length,
-                      int32_t *value) {
+                      const uint8_t *before, int32_t *value) {
   if (e->ir != NULL)
-    return ir_query(e->ts->shape, e->ir, state, value);
+    return ir_query(e->ts->shape, e->ir, state, before, value);
   uint32_t fault = TS_NONE;
   ts_code(e->ts)->violated(e->ts, state, length, e->ts->shape->n_properties - 1, &fault);
   if (fault == TS_NONE)

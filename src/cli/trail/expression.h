@@ -21,8 +21,9 @@ const struct expression *expression_read(struct loaded *, const struct source *)
 /* False after a message if the variable of the model's shape has no value in a state. */
 bool expression_may_read(struct loaded *, uint32_t variable);
 
-/* False if the expression has no value in this state, which is one without a claim. */
+/* False if the expression has no value in this state, which is one without a claim. So is
+ * `before`, which `old` reads unless it is NULL. */
 bool expression_value(const struct expression *, const uint8_t *state, uint32_t length,
-                      int32_t *value);
+                      const uint8_t *before, int32_t *value);
 
 #endif

@@ -9,6 +9,8 @@
  */
 #include "cli/trail/follow.h"
 
+#include "ts/starts.h"
+
 #include "base/guard.h"
 #include "base/hash_table.h"
 #include "report/trail/cause.h"
@@ -294,10 +296,11 @@ static const struct node *search(struct follower *f, struct ts_event *event) {
  * given it another number. */
 static const struct node *search_all(struct follower *f, struct ts_event *event) {
   const struct ts *ts = f->request->ts;
-  const uint32_t n = ts->shape->n_initial, first = f->request->file->error.trail.initial % n;
+  const uint32_t n = ts->shape->n_initial, recorded = f->request->file->error.trail.initial;
+  const uint32_t first = starts_has_number(ts->shape, recorded) ? recorded : recorded % n;
   const struct node *accepted = NULL;
   for (uint32_t i = 0; i < n && accepted == NULL && f->work > 0; i++, f->work--) {
-    const uint32_t which = (first + i) % n;
+    const uint32_t which = i == 0 ? first : (first + i) % n;
     memset(f->row, 0, ts_stride(ts->shape));
     push(f, (struct node){.initial = which,
                           .edge.length = ts_code(ts)->initial(ts, which, f->row)});

@@ -12,6 +12,8 @@
  */
 #include "cli/trail/open_trail.h"
 
+#include "ts/starts.h"
+
 #include "cli/common/expand.h"
 #include "cli/trail/follow_print.h"
 
@@ -167,12 +169,27 @@ static bool cause_holds(const struct open_trail *s) {
          (cause_text(s->ts->shape, &s->file.error, text) && cause_is_same(text, s->file.cause));
 }
 
+/* Numbers the initial state that the trail gives by its values. */
+static bool find_start(struct open_trail *s) {
+  struct ts_starts *set = s->ts->shape->starts;
+  if (set == NULL || set->n_cells != s->file.start.n)
+    return false;
+  const uint32_t which = starts_find_number(
+      set, s->file.start.at, NULL,
+      ARENA_ARRAY(s->loaded->arena, set->first_node[set->n_cells] + 1, bool));
+  s->file.error.trail.initial = which != TS_NONE ? which : s->file.error.trail.initial;
+  s->file.start.n = 0;
+  return which != TS_NONE;
+}
+
 /* Why the loaded model does not confirm the trail, or NULL if it does. */
 static const char *validate(struct open_trail *s) {
   const struct search_trail *trail = &s->file.error.trail;
   const struct ts_shape *shape = s->ts->shape;
   struct arena *arena = s->loaded->arena;
-  if (trail->initial >= shape->n_initial)
+  if (s->file.start.n > 0 && !find_start(s))
+    return "'initially' does not have the trail's initial state";
+  if (!starts_has_number(shape, trail->initial))
     return arena_printf(arena, "the model has no initial state %u", trail->initial);
   for (uint32_t i = 0; i < trail->n_events; i++)
     if (trail->event[i].action >= shape->n_actions)
@@ -440,6 +457,7 @@ static bool load_model(struct open_trail *s) {
   struct loaded *l = s->loaded;
   enum fit fit;
   old_trail_set_switches(&s->file, &l->how);
+  l->names_start |= s->file.start.n > 0;
   /* A trail without a claim can do without the translation, which may take seconds. */
   const bool takes_pairs =
       s->file.has_pairs || (s->file.claim == NULL && l->weak.model == TS_SC);

@@ -34,7 +34,10 @@ struct loaded {
   const struct source *source;
   const struct language *language;
   struct language_options how; /* options for the front end */
-  const char *measure[16];     /* expressions to evaluate; set before loaded_parse() */
+  bool names_start; /* its trail gives the initial state by values; set before loaded_parse() */
+  /* How the outcomes of `initially` were found, if they are many. Copies share it. */
+  const struct initial_states *initial_states;
+  const char *measure[16]; /* expressions to evaluate; set before loaded_parse() */
   uint32_t n_measures;
   struct weak_options weak;
   struct ir_model *model; /* NULL if the language builds its own transition system */

@@ -9,6 +9,7 @@
 #include "driver/load/applicable.h"
 #include "driver/load/claim_names.h"
 #include "driver/load/exempt.h"
+#include "driver/load/initial_states.h"
 
 #include "base/clock.h"
 #include "base/disk.h"
@@ -17,7 +18,6 @@
 #include "base/phase.h"
 #include "base/system/system.h"
 #include "lang/pnml/dialects.h"
-#include "native/starts.h"
 #include "net/decide/slice.h"
 #include "options/errors.h"
 #include "report/format/diagnostics.h"
@@ -174,8 +174,7 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
     fine = language_add_measure(l->language, l->model, l->diag, text);
   }
   if (!fine || !add_claims(l, unreadable) || diag_errors(l->diag) > 0 ||
-      !forbid_overflow(l, l->model->starts.setup) ||
-      !starts_find(l->model, l->how.drops_endless, l->diag))
+      !forbid_overflow(l, l->model->starts.setup) || !initial_states_find(l))
     return false;
   /* Finds out which claims allow reductions, unless only the basic ones are wanted. */
   language_analyse_claims(l->model, loaded_keeps_basic(l));

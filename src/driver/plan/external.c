@@ -34,6 +34,9 @@ const char *external_doubt(const struct loaded *l, const struct search_result *r
           "without options for methods",
       [TS_DOUBT_SHARED_INPUT] = "another check may have read its input: run this one alone"};
   const struct ts_external *external = ts_external(l->ts);
+  if (r->doubt == TS_DOUBT_UNLISTED)
+    return "'initially' has too many outcomes to list, and the symbolic engine has not decided "
+           "this property";
   if (external == NULL ||
       (r->doubt == TS_DOUBT_NONE && external->doubt_of_load == TS_DOUBT_NONE))
     return NULL;

@@ -7,6 +7,8 @@
  */
 #include "driver/vacuity/vacuity.h"
 
+#include "ts/starts.h"
+
 #include "driver/refine/refinement.h"
 
 #include "lang/conditions.h"
@@ -76,7 +78,7 @@ static bool blocks_at_once(const struct ts *ts, const struct claim *claim, uint8
 static void find_initial(struct findings *f, uint32_t task, const struct claim *claim) {
   const struct ts *ts = f->l->ts;
   if (claim->first_transient != 0 || ts_notes(ts->shape)->claim_start != 0 ||
-      ts->fragments != NULL ||
+      ts->fragments != NULL || !starts_are_listed(ts->shape->starts) ||
       !blocks_at_once(ts, claim, arena_alloc(f->l->arena, ts_stride(ts->shape))))
     return;
   const bool is_empty = claim->first[claim->initial] == claim->first[claim->initial + 1];

@@ -55,7 +55,8 @@ static struct origins *entry_of(const struct flows *f, const struct ir_expr *e) 
 static struct origins origins_of(const struct flows *f, const struct ir_expr *e) {
   if (e != NULL && entry_of(f, e) != NULL)
     return *entry_of(f, e);
-  if (e == NULL || !ir_is_operator(e->kind) || ir_operator_is(e->kind, IR_BOOLEAN))
+  if (e == NULL || ir_is_vast(e) || !ir_is_operator(e->kind) ||
+      ir_operator_is(e->kind, IR_BOOLEAN))
     return (struct origins){0, 0};
   if (f->graph != NULL && e->kind == IR_MOD)
     return origins_of(f, e->b);

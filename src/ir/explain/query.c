@@ -2,12 +2,13 @@
 #include "ir/explain/execute.h"
 
 bool ir_query(const struct ts_shape *shape, const struct ir_expr *x, const uint8_t *state,
-              int32_t *result) {
+              const uint8_t *before, int32_t *result) {
   const struct explain_model *m = ts_notes(shape)->explain->model;
   const struct evaluation e = {.model = m->model,
                                .shape = shape,
                                .stepper = m->stepper,
                                .state = state,
+                               .old = before,
                                .self = TS_NONE};
   const struct ir_value value = evaluate(&e, x);
   *result = value.value;

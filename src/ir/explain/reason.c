@@ -6,9 +6,10 @@
 
 #include <string.h>
 
-#define REASON_WIDTH 160u /* bytes of the text of one condition */
-#define REASON_MAX   8u   /* values that are listed */
-#define REASON_FORMS 8u   /* parts, quantifiers and calls of `let` that are listed */
+#define REASON_WIDTH  160u /* bytes of the text of one condition */
+#define REASON_MAX    8u   /* values that are listed */
+#define REASON_FORMS  8u   /* parts, quantifiers and calls of `let` that are listed */
+#define REASON_SHARED 64u  /* uses of shared values that are followed */
 
 const char *reason_text(struct arena *arena, const struct evaluation *e,
                         const struct ir_expr *x) {
@@ -61,7 +62,7 @@ struct value_list {
   bool is_old;      /* they are below an IR_OLD */
   const char *text;
   const char *separator; /* before the next entry, unless the text is empty; NULL: a comma */
-  uint32_t n, n_forms;
+  uint32_t n, n_forms, n_shared;
   const char *usual;             /* the value of most terms, if one is; by a majority vote */
   uint32_t lead;                 /* its votes */
   const char *omitted;           /* the terms with this value are left out; or NULL */
@@ -103,6 +104,8 @@ static bool is_named(const struct ir_expr *x) {
   case IR_TIMEOUT:
   case IR_STUCK:
     return true;
+  case IR_MESSAGE:
+    return x->message->name != NULL;
   default:
     return x->term != IR_NO_TERM;
   }
@@ -312,7 +315,11 @@ static void add_plain(struct value_list *v, const struct ir_expr *x) {
                                                            : ir_unknown;
   if (is_named(x))
     add_value(v, x);
-  if (x->kind == IR_OLD) {
+  if (x->kind == IR_SHARED && v->n_shared++ >= REASON_SHARED)
+    return;
+  if (x->kind == IR_MESSAGE) {
+    add_contents(v, x->a);
+  } else if (x->kind == IR_OLD) {
     add_old(v, x);
   } else if (test.known && is_choice) {
     add_values(v, x->a);
@@ -400,10 +407,13 @@ static void add_call(struct value_list *v, const struct ir_form *form) {
 }
 
 static void add_form(struct value_list *v, const struct ir_form *form) {
+  static const char *const result[IR_COPY + 1] = {
+      [IR_SUM] = "sum", [IR_LEAST] = "minimum", [IR_GREATEST] = "maximum"};
   if (form->kind == IR_LET)
     add_call(v, form);
-  if (form->kind == IR_SUM && peek(v, form->value).known && v->n_forms++ < REASON_FORMS)
-    add_entry(v, arena_printf(v->arena, "the sum is %d", (int)peek(v, form->value).value));
+  if (result[form->kind] != NULL && peek(v, form->value).known && v->n_forms++ < REASON_FORMS)
+    add_entry(v, arena_printf(v->arena, "the %s is %d", result[form->kind],
+                              (int)peek(v, form->value).value));
   if ((form->kind <= IR_COUNT_OF && add_copies(v, form)) ||
       (form->kind == IR_EXISTS && add_concerned(v, form)))
     return;
@@ -514,6 +524,14 @@ static const char *failure_of(struct arena *arena, const struct evaluation *e,
                ? arena_printf(arena, "the index is %s", value)
                : arena_printf(arena, "the index %s is %s%s", reason_text(arena, e, index),
                               value, parts(arena, e, index));
+  }
+  if (failing->kind == IR_MESSAGE)
+    return reason_no_channel(arena, e, failing->a);
+  if (failing->kind == IR_SOME) {
+    struct value_list v = {.arena = arena, .e = e, .text = ""};
+    add_values(&v, failing->b);
+    return arena_printf(arena, "the binder has no values%s%s", *v.text == '\0' ? "" : ": ",
+                        v.text);
   }
   failing = ir_as_written(failing);
   if (failing->b == NULL) /* a negation that overflows */

@@ -264,7 +264,8 @@ static struct ts_shape *make_shape(struct layout *l) {
                              .deadlock_is_error = m->deadlock_is_error,
                              .unchecked = m->unchecked,
                              .n_unchecked = m->n_unchecked,
-                             .n_initial = MAX_OF(m->starts.n, 1),
+                             .n_initial = m->starts.set != NULL ? starts_numbered(m->starts.set)
+                                                                : MAX_OF(m->starts.n, 1),
                              .process_slots = m->wanted_slots,
                              .n_variables = l->variables,
                              .n_slots = l->slots,

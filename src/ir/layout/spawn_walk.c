@@ -95,7 +95,7 @@ static void track_variable(struct walk *w, struct ir_variable *v) {
 }
 
 static void track(struct walk *w, const struct ir_expr *e) {
-  if (e == NULL)
+  if (e == NULL || ir_is_vast(e)) /* whose value would stay unknown */
     return;
   if (e->kind == IR_VARIABLE)
     track_variable(w, e->variable);

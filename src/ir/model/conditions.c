@@ -34,6 +34,7 @@ static uint32_t add_condition(struct builder *b, const struct ir_fairness *mark)
       (struct ts_fair_condition){.owner = b->instance->owner,
                                  .position = ir_position(mark->span),
                                  .values = mark->values,
+                                 .action = mark->action,
                                  .is_strong = mark->kind == IR_STRONGLY_FAIR,
                                  .is_of_process = mark == b->instance->process->fairness};
   return b->conditions.n;

@@ -29,7 +29,7 @@ static void put_expr(struct writer *w, const struct ir_expr *e, int outer);
 
 static bool has_argument(const struct ir_expr *e) {
   return e != NULL && !e->is_form &&
-         (e->is_argument || has_argument(e->a) || has_argument(e->b) ||
+         (e->is_argument || e->kind == IR_SHARED || has_argument(e->a) || has_argument(e->b) ||
           has_argument(ir_third(e)));
 }
 
@@ -38,8 +38,8 @@ static bool is_misquoted(const struct ir_expr *e) {
   if (e != NULL && e->is_form)
     return e->is_argument;
   e = ir_as_written(e);
-  if (e == NULL)
-    return false;
+  if (e == NULL || e->kind == IR_SHARED || e->kind == IR_MESSAGE)
+    return e != NULL;
   for (uint32_t i = 0; e->kind == IR_POLL && i < e->operation->n_values; i++)
     if (is_misquoted(e->operation->value[i]))
       return true;
@@ -211,6 +211,17 @@ static void put_term(struct writer *w, const struct ir_expr *e) {
   }
 }
 
+static void put_message(struct writer *w, const struct ir_expr *e) {
+  const struct ir_message *m = e->message;
+  if (m->name != NULL) {
+    put(w, m->name);
+    return;
+  }
+  put(w, m->field == TS_NONE ? "len(" : arena_printf(w->arena, "field %u in ", m->field + 1));
+  put_channel(w, e->a);
+  put(w, m->field == TS_NONE ? arena_printf(w->arena, ") > %u", m->position) : "");
+}
+
 /* Rebuilds a Promela-only kind. False if only its source text can show it. */
 static bool put_promela(struct writer *w, const struct ir_expr *e) {
   static const char *const variable[IR_EXPR_KINDS] = {
@@ -240,6 +251,8 @@ static bool put_promela(struct writer *w, const struct ir_expr *e) {
       put_expr(w, e->operation->value[i], -1);
     }
     put(w, "]");
+  } else if (e->kind == IR_MESSAGE) {
+    put_message(w, e);
   } else if (e->kind == IR_LOCATED) {
     put_remote(w, e, '@', e->process->location[e->location].name);
   } else if (e->kind == IR_NUMBER) {
@@ -255,28 +268,15 @@ static bool put_promela(struct writer *w, const struct ir_expr *e) {
 
 /* Prints a Promela-only kind: its source text if there is any, or else a descriptive name. */
 static void put_special(struct writer *w, const struct ir_expr *e) {
-  static const char *const name[] = {[IR_LIVE] = "processes",
-                                     [IR_LAST] = "last",
-                                     [IR_PC_VALUE] = "place",
-                                     [IR_ENABLED] = "enabled",
-                                     [IR_STUCK] = "stuck",
-                                     [IR_NONPROGRESS] = "np",
-                                     [IR_ACCEPTED] = "accepted",
-                                     [IR_PRIORITY] = "priority",
-                                     [IR_LENGTH] = "len",
-                                     [IR_FREE_SPACE] = "room",
-                                     [IR_POLL] = "poll",
-                                     [IR_ELSE] = "else",
-                                     [IR_TIMEOUT] = "timeout",
-                                     [IR_SELF] = "self",
-                                     [IR_DROP] = "_",
-                                     [IR_CHECKED] = "",
-                                     [IR_MATCH] = "eval",
-                                     [IR_LOCATED] = "at",
-                                     [IR_FOREIGN] = "of",
-                                     [IR_NUMBER] = "number",
-                                     [IR_ALIVE] = "alive",
-                                     [IR_OLD] = "old"};
+  static const char *const name[] = {
+      [IR_LIVE] = "processes",    [IR_LAST] = "last",         [IR_PC_VALUE] = "place",
+      [IR_ENABLED] = "enabled",   [IR_STUCK] = "stuck",       [IR_NONPROGRESS] = "np",
+      [IR_ACCEPTED] = "accepted", [IR_PRIORITY] = "priority", [IR_LENGTH] = "len",
+      [IR_FREE_SPACE] = "room",   [IR_POLL] = "poll",         [IR_ELSE] = "else",
+      [IR_TIMEOUT] = "timeout",   [IR_SELF] = "self",         [IR_DROP] = "_",
+      [IR_CHECKED] = "",          [IR_MATCH] = "eval",        [IR_LOCATED] = "at",
+      [IR_FOREIGN] = "of",        [IR_NUMBER] = "number",     [IR_ALIVE] = "alive",
+      [IR_OLD] = "old",           [IR_MESSAGE] = "message"};
   if (e->span.source)
     put(w, source_squeeze(w->arena, e->span, TEXT_MAX / 4));
   else if (e->kind == IR_CHECKED || e->kind == IR_EXCLUSIVE)
@@ -301,6 +301,10 @@ static void put_expr(struct writer *w, const struct ir_expr *e, int outer) {
     return;
   }
   e = ir_as_written(e);
+  if (ir_is_identity(e->kind)) {
+    put_expr(w, e->a, outer);
+    return;
+  }
   if (w->model != NULL && ir_is_unchanged(e)) {
     put(w, "unchanged(");
     const struct ir_expr *first = e;

@@ -81,8 +81,11 @@ void sites_exclusive(struct ir_faults *f, const struct ir_expr *x) {
               "into it, and %.40s does",
               receives ? "xr" : "xs", c->claim->name, c->claim->process->name, c->number,
               receives ? "receive from" : "send to", x->exclusion->process->name);
+    struct ir_seen *const seen = f->seen;
+    f->seen = NULL;
     if (!c->channel.known)
       sites_expr(f, c->claim->channel);
+    f->seen = seen;
   }
 }
 
@@ -158,6 +161,14 @@ static void operands(struct ir_faults *f, const struct ir_expr *x) {
   ir_add_operand_fault(f, x);
 }
 
+/* Inside a scope, each value is visited once. */
+static __attribute__((noinline)) void scope(struct ir_faults *f, const struct ir_expr *x) {
+  struct ir_seen seen = {0};
+  f->seen = &seen;
+  sites_expr(f, x->a);
+  f->seen = NULL;
+}
+
 void sites_expr(struct ir_faults *f, const struct ir_expr *x) {
   f->n_visits++;
   if (f->n_visits % 4096 == 0)
@@ -173,7 +184,14 @@ void sites_expr(struct ir_faults *f, const struct ir_expr *x) {
     break;
   case IR_LENGTH:
   case IR_FREE_SPACE:
+  case IR_MESSAGE:
     sites_channel(f, x->a);
+    break;
+  case IR_SHARED:
+    if (f->seen == NULL)
+      scope(f, x);
+    else if (ir_see(f->seen, x))
+      sites_expr(f, x->a);
     break;
   case IR_POLL:
     channel_poll(f, x->operation);

@@ -42,6 +42,7 @@ enum ir_numbered { IR_FAULT, IR_SECOND_FAULT, IR_MISFIT, IR_TRUNCATION, IR_OUTPU
 #define IR_MAX_HEIGHT 24u
 
 struct ir_faults {
+  struct ir_seen *seen; /* in the scope of shared values that is being visited; or NULL */
   /* set by the caller: */
   const struct ir_model *model;
   bool lists_truncations;

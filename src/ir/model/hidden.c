@@ -9,7 +9,7 @@
  * When in doubt, a value counts as carried. An update such as `v = v + 1` is not a read: it
  * reveals nothing, and leaves the variable stale.
  */
-#include "ir/ir.h"
+#include "ir/model/visit.h"
 
 #include "base/bits.h"
 
@@ -39,9 +39,24 @@ static uint64_t denoted(const struct query *q, const struct ir_expr *e) {
 
 static uint64_t operation_reads(const struct query *q, const struct ir_operation *o);
 
+struct reading {
+  const struct query *query;
+  uint64_t elements;
+};
+
+static void add_read(void *context, struct ir_expr *e) {
+  struct reading *r = context;
+  const bool is_any =
+      e->kind == IR_ELEMENT && e->variable == r->query->variable && e->a->kind != IR_CONST;
+  r->elements |= is_any ? all_elements(r->query) : denoted(r->query, e);
+}
+
 static uint64_t reads(const struct query *q, const struct ir_expr *e) {
-  if (e == NULL)
-    return 0;
+  struct reading r = {q, 0};
+  if (ir_is_vast(e))
+    ir_visit_expr(e, &(struct ir_visitor){add_read, &r});
+  if (e == NULL || ir_is_vast(e))
+    return r.elements;
   if (e->kind == IR_ELEMENT && e->variable == q->variable && e->a->kind != IR_CONST)
     return all_elements(q);
   return denoted(q, e) | operation_reads(q, ir_polled(e)) | reads(q, e->a) | reads(q, e->b) |

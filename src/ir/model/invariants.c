@@ -116,6 +116,7 @@ static void check_node(void *inspection, struct ir_expr *e) {
   case IR_ENABLED:
   case IR_LENGTH:
   case IR_FREE_SPACE:
+  case IR_MESSAGE:
   case IR_MATCH:
   case IR_EXCLUSIVE:
   case IR_OLD:

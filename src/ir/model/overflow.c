@@ -26,8 +26,8 @@ static struct ir_expr *equals(struct arena *arena, struct ir_expr *a, int32_t va
 /* The expression without its checks. A test that repeated those of its operands would double in
  * size with each level. */
 static struct ir_expr *unchecked(struct arena *arena, struct ir_expr *e) {
-  if (e == NULL)
-    return NULL;
+  if (e == NULL || e->kind == IR_SHARED)
+    return e;
   e = e->kind == IR_EXACT ? e->a : e;
   struct ir_expr plain = *e;
   plain.a = unchecked(arena, e->a);
@@ -58,7 +58,7 @@ static struct ir_expr *wraps(struct arena *arena, const struct ir_expr *e) {
 /* Adds the checks to a tree of operators, in place, and returns its range. ir_range() would
  * give up on a long sum of bytes. */
 static struct ir_range check(struct arena *arena, struct ir_expr *e) {
-  if (e->is_checked || !ir_is_operator(e->kind) || e->kind == IR_COND)
+  if (e->is_checked || !ir_is_operator(e->kind) || e->kind == IR_COND || e->kind == IR_SHARED)
     return ir_range(e);
   const struct ir_range a = check(arena, e->a), b = e->b == NULL ? a : check(arena, e->b);
   const struct ir_range result = ir_range_of_operator(e->kind, a, b);

@@ -132,8 +132,13 @@ static struct wide of_operator(enum ir_expr_kind kind, struct ir_range a, struct
   case IR_NEG:
     return (struct wide){-(int64_t)a.high, -(int64_t)a.low};
   case IR_CPL:
+  case IR_MIN:
+  case IR_MAX:
     return at_corners(kind, a, b);
   case IR_EXACT:
+  case IR_SOME:
+  case IR_SHARED:
+  case IR_OVER:
     return (struct wide){a.low, a.high};
   case IR_MUL:
     return wide_of_four((int64_t)a.low * b.low, (int64_t)a.low * b.high,
@@ -193,6 +198,10 @@ static struct wide wide_at(const struct ir_expr *e, uint32_t depth) {
     return (struct wide){r.low, r.high};
   case IR_COUNT:
     return (struct wide){0, MIN_OF(e->channel->capacity, INT32_MAX)};
+  case IR_SHARED:
+  case IR_MESSAGE:
+    r = e->kind == IR_SHARED ? e->shared->range : e->message->range;
+    return (struct wide){r.low, r.high};
   case IR_CHECKED:
     return checked_index(e, range_at(e->a, depth + 1));
   case IR_EXCLUSIVE:
@@ -284,6 +293,7 @@ bool ir_node_may_fail(const struct ir_expr *e) {
     return !is_within(e->a, e->value);
   case IR_LENGTH:
   case IR_FREE_SPACE:
+  case IR_MESSAGE:
     return e->a->kind != IR_CONST || e->a->value == 0;
   case IR_FOREIGN:
   case IR_NUMBER:

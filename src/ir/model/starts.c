@@ -1,4 +1,5 @@
-/* starts.c - finds the cells of the table of initial states. See starts.h. */
+/* starts.c - the cells of the table of initial states, and the conditions of a setup. See
+ * starts.h. */
 #include "ir/ir.h"
 
 uint32_t ir_start_slot(const struct ir_start_cell *c) {
@@ -14,4 +15,90 @@ uint32_t ir_start_cell_of(const struct ir_starts *s, const struct ir_variable *v
     if (s->cell[i].variable == v && s->cell[i].index == element)
       return i;
   return TS_NONE;
+}
+
+static bool may_be_chosen(const struct ir_expr *e, const void *unused) {
+  (void)unused;
+  if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
+    return e->variable->is_chosen;
+  return ir_is_special(e->kind) && e->kind != IR_SELF && e->kind != IR_CHECKED &&
+         e->kind != IR_LIVE;
+}
+
+bool ir_starts_reach_locals(const struct ir_model *m) {
+  for (uint32_t i = 0; i < m->n_active; i++)
+    for (uint32_t k = 0; k < m->active[i]->n_starts; k++)
+      if (ir_any_subexpr(m->active[i]->start[k].value, may_be_chosen, NULL))
+        return true;
+  return false;
+}
+
+/* ---- conditions as control flow ---- */
+
+enum { MAX_LOCATIONS = 1 << 14 };
+
+struct splitter {
+  struct arena *arena;
+  const struct ir_edge *whole;
+  struct {
+    struct ir_edge *at;
+    uint32_t n, capacity;
+  } edges;
+  struct {
+    struct ir_location *at;
+    uint32_t n, capacity;
+  } locations;
+};
+
+static void add_test(struct splitter *s, struct ir_expr *guard, uint32_t from, uint32_t to) {
+  if (to == TS_NONE)
+    return;
+  struct ir_edge *e = ARENA_PUSH(s->arena, &s->edges);
+  *e = *s->whole;
+  e->guard = guard;
+  e->from = from;
+  e->to = to;
+}
+
+/* Leads from a location to `yes` or `no`, either of which is TS_NONE for blocking. */
+static void split(struct splitter *s, struct ir_expr *e, uint32_t from, uint32_t yes,
+                  uint32_t no) {
+  if (e->kind == IR_NOT) {
+    split(s, e->a, from, no, yes);
+  } else if (ir_is_identity(e->kind) &&
+             !(e->kind == IR_SHARED && e->shared->size > 16 * IR_VAST)) {
+    split(s, e->a, from, yes, no);
+  } else if ((e->kind == IR_AND || e->kind == IR_OR) && s->locations.n < MAX_LOCATIONS) {
+    const uint32_t between = s->locations.n;
+    const struct ir_location like = s->locations.at[from];
+    *ARENA_PUSH(s->arena, &s->locations) = like;
+    split(s, e->a, from, e->kind == IR_AND ? between : yes, e->kind == IR_AND ? no : between);
+    split(s, e->b, between, yes, no);
+  } else {
+    struct ir_expr *negation = ARENA_NEW(s->arena, struct ir_expr);
+    *negation = (struct ir_expr){.kind = IR_NOT, .span = e->span, .a = e};
+    add_test(s, e, from, yes);
+    add_test(s, negation, from, no);
+  }
+}
+
+void ir_split_filters(struct ir_model *setup) {
+  struct ir_process *p = setup->active[0];
+  struct splitter s = {.arena = setup->arena};
+  const uint32_t *first = ir_edges_first(s.arena, p);
+  for (uint32_t i = 0; i < p->n_locations; i++)
+    *ARENA_PUSH(s.arena, &s.locations) = p->location[i];
+  for (s.whole = p->edge; s.whole < p->edge + p->n_edges; s.whole++) {
+    const struct ir_edge *e = s.whole;
+    if (e->guard != NULL && e->guard->kind != IR_ELSE && e->operation == NULL &&
+        e->n_effects == 0 && e->escape == 0 && first[e->from + 1] - first[e->from] == 1 &&
+        !((p->location[e->from].flags | p->location[e->to].flags) & IR_IN_DSTEP))
+      split(&s, e->guard, e->from, e->to, TS_NONE);
+    else
+      *ARENA_PUSH(s.arena, &s.edges) = *e;
+  }
+  p->edge = s.edges.at;
+  p->n_edges = s.edges.n;
+  p->location = s.locations.at;
+  p->n_locations = s.locations.n;
 }

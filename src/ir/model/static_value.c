@@ -41,6 +41,8 @@ struct ir_value value_of(const struct ir_expr *e,
   }
   if (e->kind == IR_EXCLUSIVE)
     return value_of(e->a, leaf, context);
+  if (ir_is_vast(e))
+    return ir_unknown;
   if (!ir_is_operator(e->kind))
     return leaf(context, e);
   struct ir_value a = value_of(e->a, leaf, context), b;

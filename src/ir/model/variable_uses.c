@@ -9,6 +9,8 @@
  */
 #include "ir/model/variable_uses.h"
 
+#include "ir/model/visit.h"
+
 #include "ts/ts.h"
 
 /* Constants are not in the vector, nor are the locals of a property automaton or of a template
@@ -35,8 +37,17 @@ static void note_use(struct variable_uses *n, const struct ir_variable *v, bool 
 
 static void note_operation(struct variable_uses *n, const struct ir_operation *o);
 
+/* It may note too much. */
+static void note_node(void *uses, struct ir_expr *e) {
+  const bool is_foreign = e->kind == IR_FOREIGN;
+  if (is_foreign || e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
+    note_use(uses, (is_foreign ? e->b : e)->variable, is_foreign, true);
+}
+
 static void note_expr(struct variable_uses *n, const struct ir_expr *e, bool foreign) {
-  if (e == NULL)
+  if (ir_is_vast(e))
+    ir_visit_expr(e, &(struct ir_visitor){note_node, n});
+  if (e == NULL || ir_is_vast(e))
     return;
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
     note_use(n, e->variable, foreign, true);

@@ -1,17 +1,40 @@
 /* visit.c - the traversal of a model's expressions. See visit.h. */
 #include "ir/model/visit.h"
 
-static void visit_operation(const struct ir_operation *, const struct ir_visitor *);
+/* `seen` is NULL outside a scope. */
+static void walk(struct ir_expr *, const struct ir_visitor *, struct ir_seen *seen);
 
-static void visit(struct ir_expr *e, const struct ir_visitor *v) {
+static __attribute__((noinline)) void walk_scope(struct ir_expr *e,
+                                                 const struct ir_visitor *v) {
+  struct ir_seen seen = {0};
+  walk(e->a, v, &seen);
+}
+
+static void walk_operation(const struct ir_operation *o, const struct ir_visitor *v,
+                           struct ir_seen *seen) {
+  if (o == NULL)
+    return;
+  walk(o->channel, v, seen);
+  for (uint32_t i = 0; i < o->n_values; i++)
+    walk(o->value[i], v, seen);
+}
+
+static void walk(struct ir_expr *e, const struct ir_visitor *v, struct ir_seen *seen) {
   if (e == NULL)
     return;
   v->node(v->context, e);
-  visit_operation(ir_polled(e), v);
-  visit(e->a, v);
-  visit(e->b, v);
-  if (e->kind == IR_COND)
-    visit(e->c, v);
+  if (e->kind == IR_SHARED && seen == NULL) {
+    walk_scope(e, v);
+  } else if (e->kind != IR_SHARED || ir_see(seen, e)) {
+    walk_operation(ir_polled(e), v, seen);
+    walk(e->a, v, seen);
+    walk(e->b, v, seen);
+    walk(e->kind == IR_COND ? e->c : NULL, v, seen);
+  }
+}
+
+static void visit(struct ir_expr *e, const struct ir_visitor *v) {
+  walk(e, v, NULL);
 }
 
 void ir_visit_expr(const struct ir_expr *e, const struct ir_visitor *v) {
@@ -21,13 +44,6 @@ void ir_visit_expr(const struct ir_expr *e, const struct ir_visitor *v) {
 static void visit_list(struct ir_expr *const *list, uint32_t n, const struct ir_visitor *v) {
   for (uint32_t i = 0; i < n; i++)
     visit(list[i], v);
-}
-
-static void visit_operation(const struct ir_operation *o, const struct ir_visitor *v) {
-  if (o == NULL)
-    return;
-  visit(o->channel, v);
-  visit_list(o->value, o->n_values, v);
 }
 
 static void visit_effects(const struct ir_effect *effect, uint32_t n,
@@ -46,7 +62,7 @@ void ir_visit_process(const struct ir_process *p, const struct ir_visitor *v) {
     const struct ir_edge *e = &p->edge[i];
     visit(e->guard, v);
     visit_list(e->value, e->n_values, v);
-    visit_operation(e->operation, v);
+    walk_operation(e->operation, v, NULL);
     visit_effects(e->effect, e->n_effects, v);
   }
 }

@@ -4,8 +4,9 @@
 
 #include "ir/ir.h"
 
-/* `node` is called for a node before its operands, and once for each path that leads to it.
- * Assignment targets and the arguments of polls are included. */
+/* `node` is called for a node before its operands, and once for each path that leads to it,
+ * except that a shared value is entered once. Assignment targets and the arguments of polls are
+ * included. */
 struct ir_visitor {
   void (*node)(void *context, struct ir_expr *);
   void *context;

@@ -106,7 +106,7 @@ static void count_use(void *context, struct ir_expr *e) {
   struct calls *c = context;
   if (is_channel_variable(e) && e->variable->owner != NULL)
     c->other_uses++;
-  if (e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE)
+  if (e->kind == IR_LENGTH || e->kind == IR_FREE_SPACE || e->kind == IR_MESSAGE)
     use_as_channel(c, e->a);
   if (e->kind == IR_POLL)
     use_as_channel(c, e->operation->channel);

@@ -13,6 +13,8 @@
  * covers each construct.
  */
 #include "ir/opt/dead.h"
+
+#include "ir/model/visit.h"
 #include "ir/opt/opt.h"
 
 #include "base/bits.h"
@@ -142,11 +144,24 @@ void dead_end(struct dead *d) {
 
 static void read_operation(const struct dead *d, uint64_t *set, const struct ir_operation *o);
 
+struct reading {
+  const struct dead *dead;
+  uint64_t *set;
+};
+
+static void read_node(void *context, struct ir_expr *e) {
+  const struct reading *r = context;
+  if (bit_of(r->dead, e) > 0 && r->dead->read[e->variable->variable])
+    bits_set(r->set, bit_of(r->dead, e) - 1);
+}
+
 static void read_all(const struct dead *d, uint64_t *set, const struct ir_expr *e) {
-  if (e == NULL)
+  struct reading r = {d, set};
+  if (ir_is_vast(e))
+    ir_visit_expr(e, &(struct ir_visitor){read_node, &r});
+  if (e == NULL || ir_is_vast(e))
     return;
-  if (bit_of(d, e) > 0 && d->read[e->variable->variable])
-    bits_set(set, bit_of(d, e) - 1);
+  read_node(&r, (struct ir_expr *)(uintptr_t)e);
   if (ir_polled(e) != NULL)
     read_operation(d, set, ir_polled(e));
   read_all(d, set, e->a);

@@ -167,6 +167,14 @@ static void mark_compared(struct relevance *r, const struct ir_channel *c, void 
       mark_node(r, field_of(r, c, i), ALL);
 }
 
+/* The fields of an unordered channel decide the positions of its messages. */
+static void mark_field(struct relevance *r, const struct ir_channel *c, void *expr) {
+  const uint32_t field = ((const struct ir_expr *)expr)->message->field;
+  for (uint32_t i = 0; i < c->n_fields; i++)
+    if (c->is_unordered || i == field)
+      mark_node(r, field_of(r, c, i), ALL);
+}
+
 /* ---- expressions ---- */
 
 /* True if e reads the element to which it is assigned, as in a[i] = a[i] + 1. No other element
@@ -193,6 +201,8 @@ static void mark_leaf(void *context, struct ir_expr *e) {
       mark_node(r, &r->number[i], ALL);
   } else if (poll != NULL) {
     for_channels(r, poll->channel, mark_compared, &poll);
+  } else if (e->kind == IR_MESSAGE) {
+    for_channels(r, e->a, mark_field, e);
   }
 }
 
@@ -210,6 +220,10 @@ static void mark(struct relevance *r, const struct ir_expr *e) {
 static void mark_failure(struct relevance *r, const struct ir_expr *e) {
   if (!ir_may_fail(e))
     return;
+  if (ir_is_vast(e)) {
+    mark(r, e);
+    return;
+  }
   const enum ir_expr_kind kind = e->kind;
   const bool is_lazy = ir_operator_is(kind, IR_LAZY);
   if (kind == IR_ELEMENT || kind == IR_FOREIGN ||

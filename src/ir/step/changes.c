@@ -44,7 +44,7 @@ bool step_may_change(const struct step_model *m, const struct ir_expr *x,
     return writes_remote(m, x, is_written) || step_may_change(m, x->a, is_written) ||
            (x->b != NULL && step_may_change(m, x->b->a, is_written));
   default:
-    return (!ir_is_operator(x->kind) && x->kind != IR_CHECKED) ||
+    return (!ir_is_operator(x->kind) && x->kind != IR_CHECKED) || ir_is_vast(x) ||
            step_may_change(m, x->a, is_written) || step_may_change(m, x->b, is_written) ||
            step_may_change(m, ir_third(x), is_written);
   }

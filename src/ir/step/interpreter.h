@@ -106,7 +106,8 @@ struct interpreter {
   const struct step_watcher *watcher; /* may be NULL */
   const struct step_process *self;    /* NULL in a property */
   struct step_log *log;               /* may be NULL */
-  uint32_t fault; /* with a log: the number of the fault, if it has failed */
+  struct step_scope *scope; /* the shared values that are known; NULL outside their scope */
+  uint32_t fault;           /* with a log: the number of the fault, if it has failed */
   bool is_discarding;
   bool has_failed;
   const struct ir_expr *failing; /* the innermost expression that has failed, or NULL */

@@ -6,6 +6,8 @@
 
 /* Of operators around enabled(), through all processes. It fits the stack of a main thread. */
 enum { MAX_NESTING = 20000 };
+/* The nodes up to which a shared condition is divided into leaves, as if it were a tree. */
+enum { MAX_UNFOLDED = 1 << 18 };
 
 /* ---- tables ---- */
 
@@ -166,10 +168,15 @@ static void add_hidden(struct step_model *s) {
   s->hidden = hidden;
 }
 
+static bool is_enabled(const struct ir_expr *x, const void *unused) {
+  (void)unused;
+  return x->kind == IR_ENABLED;
+}
+
 /* The level of the deepest enabled() in an expression, from 1; or 0. */
 static uint32_t level_of_enabled(const struct ir_expr *x) {
-  if (x == NULL)
-    return 0;
+  if (x == NULL || ir_is_vast(x))
+    return x != NULL && ir_any_subexpr(x, is_enabled, NULL) ? IR_VAST : 0;
   const uint32_t a = level_of_enabled(x->a), b = level_of_enabled(x->b),
                  c = level_of_enabled(ir_third(x));
   const uint32_t deepest = a > b && a > c ? a : MAX_OF(b, c);
@@ -235,7 +242,8 @@ static struct ts_condition *condition_of(const struct ts_stepper *, const struct
 /* The operand of an IR_OLD never changes, so it is evaluated only in single states. */
 static struct ts_condition *translate(const struct ts_stepper *stepper, const struct ir_expr *x,
                                       struct arena *arena) {
-  if (x->kind == IR_OLD)
+  if (x->kind == IR_OLD || x->kind == IR_OVER ||
+      (x->kind == IR_SHARED && x->shared->size <= MAX_UNFOLDED))
     return condition_of(stepper, x->a, arena);
   if (x->kind == IR_ACCEPTED)
     return any_at_label(stepper, x, arena);

@@ -74,7 +74,7 @@ static void operate(struct machine *m, const struct ir_edge *e, struct step *s) 
  * not see the messages that the step has sent. */
 static bool is_opaque(const struct ir_expr *e, const void *unused) {
   (void)unused;
-  return e->kind == IR_TIMEOUT || e->kind == IR_POLL;
+  return e->kind == IR_TIMEOUT || e->kind == IR_POLL || e->kind == IR_MESSAGE;
 }
 
 /* The channel of an operation, or NULL if it depends on the state or does not exist. */

@@ -29,6 +29,8 @@ void machine_begin(struct machine *m, const struct actor *self, const struct ir_
   m->index.key = TERM_NONE;
   m->is_shared = false;
   m->has_message = false;
+  m->ranged = NULL;
+  m->scope = NULL;
 }
 
 /* ---- cells and faults ---- */
@@ -273,6 +275,8 @@ static uint32_t exclusive(struct machine *m, const struct ir_expr *e) {
   const struct network *n = m->network;
   const struct actor *self = m->self;
   const uint32_t number = machine_evaluate(m, e->a);
+  struct shared_term *const scope = m->scope;
+  m->scope = NULL;
   for (uint32_t i = 0; i < e->exclusion->n; i++) {
     const struct ir_claimant *c = &e->exclusion->claimant[i];
     if (c->number >= n->n_actors || &n->actor[c->number] == self ||
@@ -284,6 +288,7 @@ static uint32_t exclusive(struct machine *m, const struct ir_expr *e) {
     m->self = self;
     fail(m, FAULT_EXCLUSIVE, term_compare(m->terms, IR_EQ, number, claimed));
   }
+  m->scope = scope;
   return number;
 }
 
@@ -356,6 +361,120 @@ static uint32_t inspect(struct machine *m, const struct ir_expr *e) {
   return term_switch(m->terms, mark);
 }
 
+/* ---- quantifiers over messages ---- */
+
+/* As in a poll, the field cells stand for each message in turn. */
+static uint32_t message_value(struct machine *m, const struct ir_expr *e) {
+  const struct channel *c = m->ranged;
+  const uint32_t field = e->message->field;
+  if (c == NULL || e->message->position != 0)
+    network_refuse(m->network, "a quantifier over messages cannot be analysed", e->span);
+  if (field >= c->declared->n_fields)
+    return field == TS_NONE ? TERM_TRUE : TERM_FALSE;
+  return term_cell(m->terms, c->first_field + field);
+}
+
+/* Joins the values that a term has for the messages of a channel. For IR_OR that is a poll. */
+static uint32_t join_messages(struct terms *t, uint32_t channel, enum ir_expr_kind joint,
+                              uint32_t each, struct ir_range range) {
+  const uint32_t mark = t->stack.n;
+  if (joint == IR_AND)
+    return term_not(t,
+                    join_messages(t, channel, IR_OR, term_not(t, term_truth(t, each)), range));
+  if (joint == IR_OR && each == TERM_FALSE)
+    return TERM_FALSE;
+  term_push(t, joint == IR_OR ? term_truth(t, each) : each);
+  return term_make(t,
+                   (struct term){.kind = TERM_POLL,
+                                 .op = joint == IR_OR ? 1 : (uint8_t)joint,
+                                 .value = (int32_t)channel,
+                                 .range = joint == IR_OR ? (struct ir_range){0, 1} : range},
+                   mark);
+}
+
+/* A renaming may reorder the messages, so an error must not depend on which comes first. */
+static uint32_t over_channel(struct machine *m, const struct ir_expr *e,
+                             const struct ir_expr *copy, uint32_t index) {
+  const struct channel *c = &m->network->channel[index];
+  const enum ir_expr_kind joint = e->messages->joint;
+  struct shared_term *const scope = m->scope;
+  if (c->count == TS_NONE)
+    return term_const(m->terms, joint == IR_AND ? 1 : ir_operators[joint].neutral);
+  if (m->has_message || machine_read(m, c->count) != TERM_FALSE)
+    network_refuse(m->network, "a quantifier over messages is nested, or follows a transfer",
+                   e->span);
+  const struct faults before = machine_take_faults(m);
+  m->scope = NULL;
+  m->ranged = c;
+  m->has_message = m->is_shared = true;
+  const uint32_t each = machine_evaluate(m, copy);
+  const struct faults own = m->faults;
+  m->scope = scope;
+  m->ranged = NULL;
+  m->has_message = false;
+  m->faults = before;
+  for (uint32_t kind = 0; kind < FAULT_KINDS; kind++) {
+    if (own.of[kind] != TERM_FALSE && m->terms->has_tables && ir_operator_is(joint, IR_LAZY))
+      network_refuse(m->network, "a quantifier over messages may raise an error", e->span);
+    fail(m, kind, join_messages(m->terms, index, IR_OR, own.of[kind], ir_range(e)));
+  }
+  return join_messages(m->terms, index, joint, each, ir_range(e));
+}
+
+/* Each copy begins with the test of its position, which names the channel. */
+static uint32_t over_messages(struct machine *m, const struct ir_expr *e) {
+  const struct ir_expr *copy = e->a, *test;
+  for (uint32_t n = e->messages->n_copies; n > 1; n /= 2, copy = copy->a)
+    if (copy->kind != e->messages->joint)
+      network_refuse(m->network, "a quantifier over messages cannot be analysed", e->span);
+  for (test = copy; ir_is_operator(test->kind);)
+    test = test->a;
+  if (test->kind != IR_MESSAGE)
+    network_refuse(m->network, "a quantifier over messages cannot be analysed", e->span);
+  const struct index index =
+      check_index(m, machine_evaluate(m, test->a), 1, (int32_t)m->network->n_channels);
+  const uint32_t mark = m->terms->stack.n;
+  for (int32_t i = index.low; i <= index.high; i++) {
+    const uint32_t condition = equals(m, index.term, i);
+    if (condition != TERM_FALSE)
+      push_case(m, condition, over_channel(m, e, copy, (uint32_t)i - 1));
+  }
+  return term_switch(m->terms, mark);
+}
+
+/* ---- shared values ---- */
+
+struct shared_term {
+  uint32_t value; /* TERM_NONE before its first use */
+  struct faults faults;
+};
+
+static bool is_node(const struct ir_expr *e, const void *node) {
+  return e == node;
+}
+
+static uint32_t shared_value(struct machine *m, const struct ir_expr *e) {
+  if (m->self != NULL && ir_is_vast(e) && /* removals.c could not evaluate it */
+      ir_any_subexpr(m->self->process->provided, is_node, e))
+    network_refuse(m->network, "a provided clause is too large", e->span);
+  if (m->scope == NULL) {
+    terms_spend(m->terms, e->shared->number);
+    m->scope = ARENA_ARRAY(m->network->arena, e->shared->number + 1, struct shared_term);
+    const uint32_t value = machine_evaluate(m, e->a);
+    m->scope = NULL;
+    return value;
+  }
+  struct shared_term *known = &m->scope[e->shared->number];
+  if (known->value == TERM_NONE) {
+    const struct faults before = machine_take_faults(m);
+    known->value = machine_evaluate(m, e->a);
+    known->faults = m->faults;
+    m->faults = before;
+  }
+  machine_add_faults(m, known->faults, TERM_TRUE);
+  return known->value;
+}
+
 /* ---- expressions ---- */
 
 static uint32_t logical(struct machine *m, const struct ir_expr *e) {
@@ -389,7 +508,7 @@ static uint32_t arithmetic(struct machine *m, const struct ir_expr *e) {
   const uint32_t b = ir_arity(e->kind) == 1 ? a : machine_evaluate(m, e->b);
   if (!ir_is_total(e->kind))
     fail(m, FAULT_ERROR, fails_for(m, ir_operators[e->kind].failure, b));
-  return term_apply(m->terms, e->kind, a, b);
+  return e->kind == IR_SOME ? a : term_apply(m->terms, e->kind, a, b);
 }
 
 static uint32_t input(struct machine *m, uint32_t which) {
@@ -446,6 +565,12 @@ uint32_t machine_evaluate(struct machine *m, const struct ir_expr *e) {
     return inspect(m, e);
   case IR_EXCLUSIVE:
     return exclusive(m, e);
+  case IR_MESSAGE:
+    return message_value(m, e);
+  case IR_OVER:
+    return over_messages(m, e);
+  case IR_SHARED:
+    return shared_value(m, e);
   case IR_OLD:
     return old_value(m, e);
   case IR_LIVE:

@@ -18,7 +18,9 @@ struct machine {
   struct binding index; /* a term of an index, and the constant that it is assumed to be */
   struct message sent;  /* what the latest edge has put into a bag; without fields if nothing */
   bool has_message;     /* variables may hold the field cells, as those of a received message */
-  bool is_shared;       /* a cell was accessed that is neither constant nor tracked */
+  const struct channel *ranged; /* the one over whose messages a quantifier ranges, or NULL */
+  struct shared_term *scope;    /* by number, the shared values; NULL outside their scope */
+  bool is_shared;               /* a cell was accessed that is neither constant nor tracked */
 };
 
 /* ---- machine.c ---- */

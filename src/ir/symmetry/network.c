@@ -365,6 +365,15 @@ static void add_channel_cells(struct network *n, uint32_t index) {
   n->terms.cell[c->count].channel = index;
 }
 
+static void add_set_values(struct network *n, uint32_t cell, struct cell *own) {
+  const struct ts_starts *set = n->model->starts.set;
+  for (uint32_t k = 0; k < set->n_cells; k++)
+    for (uint32_t i = set->first_edge[set->first_node[k]];
+         n->model->starts.cell_of[k] == cell && i < set->first_edge[set->first_node[k + 1]];
+         i++)
+      network_add_value(n, &own->values, set->edge[i].value);
+}
+
 /* Lists the values that the cells have in the starts. A field of a message may also be 0. */
 static void add_starts(struct network *n) {
   const struct ir_starts *s = &n->model->starts;
@@ -382,6 +391,8 @@ static void add_starts(struct network *n) {
     own->values.is_any &= c != NULL;
     for (uint32_t i = 0; i < s->n && !own->is_constant; i++)
       network_add_value(n, &own->values, ir_start_value(s, i, k));
+    if (s->set != NULL && !own->is_constant)
+      add_set_values(n, k, own);
   }
 }
 

@@ -42,7 +42,8 @@ enum term_kind {
   TERM_TRUNCATE, /* the lowest `value` bits of arg[0], as a signed number if `op` is 1 */
   TERM_SWITCH,   /* pairs of a condition and a value; at most one condition holds */
   TERM_PRINTED,  /* the state of a monitor after print `value` of the further arguments */
-  TERM_POLL      /* a test of the messages in channel `value`; `op` says which */
+  TERM_POLL /* arg[0] for the first message in channel `value`, or for some if `op` is 1; any
+             * other `op` joins it for all */
 };
 
 /* Term numbers. TERM_NONE is no term. */

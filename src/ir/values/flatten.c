@@ -113,6 +113,16 @@ static struct ir_expr *specialise_operands(struct flattener *m, struct ir_expr *
 
 /* Specialises e for the current instance. Unchanged subexpressions are shared. IR_CHECKED and
  * IR_EXCLUSIVE are replaced by their operand. */
+/* Shared values are unfolded. One that is too large becomes an opaque leaf. */
+static struct ir_expr *unfold(struct flattener *m, struct ir_expr *e) {
+  if (!ir_is_vast(e))
+    return specialise(m, e->a);
+  struct ir_expr *leaf = copy(m, e);
+  *leaf = (struct ir_expr){.kind = IR_DROP, .span = e->span};
+  m->check_dropped = true;
+  return leaf;
+}
+
 static struct ir_expr *specialise(struct flattener *m, struct ir_expr *e) {
   if (e == NULL)
     return NULL;
@@ -130,6 +140,8 @@ static struct ir_expr *specialise(struct flattener *m, struct ir_expr *e) {
   case IR_LENGTH:
   case IR_FREE_SPACE:
     return specialise_length(m, e);
+  case IR_SHARED:
+    return unfold(m, e);
   case IR_MATCH:
     return specialise_operands(m, e);
   case IR_VARIABLE:

@@ -18,6 +18,8 @@ bool small_steps_may_fail(const struct ir_expr *e) {
 }
 
 static uint32_t size_of(const struct ir_expr *e) {
+  if (ir_is_vast(e))
+    return IR_VAST;
   return e == NULL ? 0 : 1 + size_of(e->a) + size_of(e->b) + size_of(ir_third(e));
 }
 

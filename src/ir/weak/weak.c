@@ -6,6 +6,7 @@
 #include "ir/weak/loads.h"
 
 #include "ir/model/invariants.h"
+#include "ir/model/visit.h"
 #include "ts/claim.h"
 
 #include <assert.h>
@@ -255,6 +256,33 @@ static bool rewrite(struct weak *w) {
          (w->options->model == TS_RA ? weak_add_views(w) : weak_add_buffers(w));
 }
 
+/* Each load needs a node of its own, so shared values become trees. */
+static void unfold(void *refused, struct ir_expr *e) {
+  enum { MAX_NODES = 1 << 20 };
+  if (e->kind == IR_MESSAGE || (e->kind == IR_SHARED && e->shared->size > MAX_NODES))
+    *(const struct ir_expr **)refused = e;
+  while (e->kind == IR_SHARED && *(const struct ir_expr **)refused == NULL) {
+    const struct ir_expr use = *e;
+    *e = *use.a;
+    e->span = use.span;
+    e->is_form = use.is_form;
+    e->is_argument = use.is_argument || !use.is_form;
+  }
+}
+
+static bool unfold_all(struct ir_model *m, struct diag *diag) {
+  const struct ir_expr *refused = NULL;
+  ir_visit_model(m, &(struct ir_visitor){unfold, &refused});
+  if (refused == NULL)
+    return true;
+  diag_error(diag, refused->span, "under weak memory, %s",
+             refused->kind == IR_MESSAGE
+                 ? "a binder cannot range over messages"
+                 : "a 'let' is expanded for each use, and this one is too large for that");
+  diag_hint(diag, "keep the result in a variable");
+  return false;
+}
+
 bool ir_add_weak_memory(struct ir_model *m, const struct weak_options *o, struct diag *diag) {
   assert(m->has_instances && m->weak == NULL);
   assert(o->model != TS_SC && o->bound > 0);
@@ -271,6 +299,8 @@ bool ir_add_weak_memory(struct ir_model *m, const struct weak_options *o, struct
     diag_hint(diag, "remove them, and use --fairness");
     return false;
   }
+  if (!unfold_all(m, diag))
+    return false;
   struct weak w = {.model = m,
                    .arena = m->arena,
                    .diag = diag,

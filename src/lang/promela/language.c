@@ -6,6 +6,7 @@
  */
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
+#include "lang/promela/parse/parser.h"
 #include "lang/promela/promela.h"
 
 #include <string.h>
@@ -71,11 +72,12 @@ static bool recognises(const struct source *source) {
 
 /* The expression reaches into processes by remote references. The hidden variables that it
  * reads return to the state, and its embedded C is tied to variables. */
-static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
-                                 const struct source *source) {
+static struct ir_expr *read_text(struct ir_model *model, struct diag *diag,
+                                 const struct source *source, bool is_of_step) {
   uint32_t errors = diag_errors(diag);
   struct promela_lower *l = lower_of(model);
-  struct promela_expr *tree = promela_read_condition(l->model, diag, source);
+  struct promela_expr *tree =
+      (is_of_step ? promela_read_step : promela_read_condition)(l->model, diag, source);
   if (tree == NULL || diag_errors(diag) > errors)
     return NULL;
   if (promela_is_temporal(tree)) {
@@ -93,6 +95,27 @@ static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
   lower_check_pids(l);
   l->diag = own;
   return diag_errors(diag) > errors ? NULL : value;
+}
+
+static struct ir_expr *read_expr(struct ir_model *model, struct diag *diag,
+                                 const struct source *source) {
+  return read_text(model, diag, source, false);
+}
+
+static struct ir_expr *read_step(struct ir_model *model, struct diag *diag,
+                                 const struct source *source) {
+  return read_text(model, diag, source, true);
+}
+
+static bool is_of_steps(struct ir_model *model, const struct source *source) {
+  struct promela_model *tree = lower_of(model)->model;
+  const uint32_t n_remarks = tree->remarks.n, n_suspects = tree->suspects.n;
+  const struct promela_expr *e = promela_has_forms(tree, source)
+                                     ? promela_read_step(tree, diag_open(model->arena), source)
+                                     : NULL;
+  tree->remarks.n = n_remarks;
+  tree->suspects.n = n_suspects;
+  return e != NULL && !promela_is_temporal(e) && promela_is_of_steps(e);
 }
 
 /* Like read_expr(), but follows the rules of never claims. */
@@ -150,6 +173,8 @@ const struct language language_promela = {
     .recognises = recognises,
     .read = read_expr,
     .read_atom = read_atom,
+    .read_step = read_step,
+    .is_of_steps = is_of_steps,
     .add_formula = add_formula,
     .expand = expand,
     .finish = finish,

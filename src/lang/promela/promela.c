@@ -165,7 +165,7 @@ bool promela_has_forms(struct promela_model *model, const struct source *source)
 }
 
 /* A condition with forms is read like a formula, so that it may have implications. */
-enum reading { AS_EXPRESSION, AS_CONDITION, AS_FORMULA };
+enum reading { AS_EXPRESSION, AS_CONDITION, AS_STEP, AS_FORMULA };
 
 static struct promela_expr *read_condition(struct promela_model *model, struct diag *diag,
                                            const struct source *macros,
@@ -179,6 +179,7 @@ static struct promela_expr *read_condition(struct promela_model *model, struct d
   p->is_command_line = true;
   p->in_formula = reading != AS_EXPRESSION;
   p->is_of_state = reading != AS_FORMULA;
+  p->is_of_step = reading == AS_STEP;
   promela_stream_start(p);
   struct promela_expr *e = promela_parse_condition(p);
   if (e != NULL && promela_check_value(p, e, false) && promela_check_steps(p, e) &&
@@ -212,6 +213,12 @@ struct promela_expr *promela_read_condition(struct promela_model *model, struct 
                                             const struct source *source) {
   return read_text(model, diag, source,
                    promela_has_forms(model, source) ? AS_CONDITION : AS_EXPRESSION);
+}
+
+struct promela_expr *promela_read_step(struct promela_model *model, struct diag *diag,
+                                       const struct source *source) {
+  return read_text(model, diag, source,
+                   promela_has_forms(model, source) ? AS_STEP : AS_EXPRESSION);
 }
 
 struct promela_expr *promela_read_formula(struct promela_model *model, struct diag *diag,

@@ -37,5 +37,8 @@ const struct source *promela_expand(struct promela_model *, const struct source 
 /* See struct language. */
 void promela_index(struct arena *, const struct source *, const struct language_options *,
                    struct symbols *);
+/* Like promela_read_condition(), but allows `old` and `unchanged`. */
+struct promela_expr *promela_read_step(struct promela_model *, struct diag *,
+                                       const struct source *);
 
 #endif

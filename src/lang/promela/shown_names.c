@@ -1,6 +1,8 @@
 /* shown_names.c - see shown_names.h. */
 #include "lang/promela/shown_names.h"
 
+#include "ir/model/visit.h"
+
 #include "lang/lang.h"
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/parser.h"
@@ -179,13 +181,18 @@ static const struct ir_type *type_of(struct ir_model *model, const struct source
 }
 
 /* Model errors are reported at the definition, since the text is in no file. */
+struct relocation {
+  const struct source *text;
+  struct span to;
+};
+
+static void relocate_node(void *context, struct ir_expr *e) {
+  const struct relocation *r = context;
+  e->span = e->span.source == r->text ? r->to : e->span;
+}
+
 static struct ir_expr *relocate(struct ir_expr *e, const struct source *text, struct span to) {
-  if (e == NULL)
-    return NULL;
-  e->span = e->span.source == text ? to : e->span;
-  relocate(e->a, text, to);
-  relocate(e->b, text, to);
-  relocate(e->kind == IR_COND ? e->c : NULL, text, to);
+  ir_visit_expr(e, &(struct ir_visitor){relocate_node, &(struct relocation){text, to}});
   return e;
 }
 

@@ -337,6 +337,7 @@ static void print_all(struct emit *e, struct text *out) {
   print_offsets(out, e->model);
   text_add(out, e->tables.at, e->tables.length);
   text_add(out, e->body.at, e->body.length);
+  text_add(out, e->shared.at + 1, e->shared.length - 1);
   text_printf(out,
               "\nextern const struct ts_code cairn_code;\n"
               "const struct ts_code cairn_code = {TS_ABI, initial, successors, violated, %s, "
@@ -433,7 +434,7 @@ bool native_emit(const struct ir_model *m, const struct ir_actions *actions,
       .fault_base = "",
       .failed_start = options->failed_start,
       .special = emit_special};
-  struct text *const own[] = {&e.body, &e.tables, &e.expr, &e.scratch};
+  struct text *const own[] = {&e.body, &e.tables, &e.expr, &e.scratch, &e.shared};
   for (size_t i = 0; i < COUNT_OF(own); i++) {
     text_init(own[i], out->budget, out->purpose);
     text_add(own[i], "\n", 1); /* allocates the buffer, so that `at` is not NULL */

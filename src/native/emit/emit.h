@@ -94,7 +94,8 @@ struct emit_context {
   /* In a synchronous system, the number of the writing process, from 1. Its writes go to both
    * `own` and `row`, and are checked for conflicts. 0 in other systems. */
   uint32_t mover;
-  bool is_old;                      /* below an IR_OLD: EMIT_OLD takes the place of `s` */
+  bool is_old;                    /* below an IR_OLD: EMIT_OLD takes the place of `s` */
+  const struct emit_scope *scope; /* in the function of a shared value: its scope; else NULL */
   struct emit_registers *registers; /* may be NULL */
   struct emit_escape { /* the code for a failed check is head, fault number, tail */
     char head[96], tail[48];
@@ -123,10 +124,11 @@ struct emit {
   bool is_folding;       /* the current function has shared cases (shared_cases.h) */
 
   struct text body, tables, expr, scratch;
-  struct text *out; /* where lines are printed; usually &body */
-  uint32_t depth;   /* the level of indentation */
-  uint32_t temps;   /* temporaries used in the current event */
-  uint32_t lines;   /* printed so far */
+  struct text shared; /* the functions of shared values, which follow the body */
+  struct text *out;   /* where lines are printed; usually &body */
+  uint32_t depth;     /* the level of indentation */
+  uint32_t temps;     /* temporaries used in the current event */
+  uint32_t lines;     /* printed so far */
   /* enum emit_helper */
   unsigned helpers;
 
@@ -135,7 +137,7 @@ struct emit {
   /* written[variable] == event if the current event has written the variable. */
   uint32_t *written, event;
 
-  /* Prints a special expression (ir_is_special()), and returns its
+  /* Prints a special expression (ir_is_special()) or a shared one, and returns its
    * nesting depth. This is a pointer so that expr.c does not depend on process_expr.c. */
   uint32_t (*special)(struct emit *, const struct emit_context *, const struct ir_expr *);
 
@@ -151,6 +153,10 @@ struct emit {
   const char *fault_base;  /* C text that precedes the fault number in a check */
   struct pair_map defined; /* see emit_define() */
   uint32_t n_tables;
+  struct {
+    const struct emit_scope **at;
+    uint32_t n, capacity;
+  } scopes;
 };
 
 /* ---- runtime_text.c ---- */
@@ -237,6 +243,11 @@ void emit_spill_operand(struct emit *, const struct emit_context *, const struct
                         char *name, size_t size);
 /* Appends the index of an array element to `expr`, with a bounds check if it needs one. */
 void emit_index(struct emit *, const struct emit_context *, const struct ir_expr *reference);
+
+/* ---- shared_values.c ---- */
+
+/* Appends the use of a shared value. */
+void emit_shared(struct emit *, const struct emit_context *, const struct ir_expr *);
 
 /* ---- write.c ---- */
 

@@ -15,7 +15,8 @@ static bool are_alike(const struct ts_fair_condition *a, const struct ts_fair_co
   return a->is_strong == b->is_strong && a->is_of_process == b->is_of_process &&
          a->position.line == b->position.line &&
          strcmp(a->position.file, b->position.file) == 0 &&
-         strcmp(a->owner->type, b->owner->type) == 0;
+         strcmp(a->owner->type, b->owner->type) == 0 &&
+         (a->position.column == b->position.column || (a->action == NULL && b->action == NULL));
 }
 
 static void print_marks(const struct outcome *run, const struct ts_fairness *stated,
@@ -29,7 +30,9 @@ static void print_marks(const struct outcome *run, const struct ts_fairness *sta
       continue;
     fputs(n++ > 0 ? ", " : is_strong ? "strong: " : "weak: ", out);
     fputs(ts_written_type(c->owner), out);
-    if (!c->is_of_process && strcmp(c->position.file, run->model) == 0)
+    if (c->action != NULL)
+      fprintf(out, " in %.*s", (int)strcspn(c->action, "("), c->action);
+    else if (!c->is_of_process && strcmp(c->position.file, run->model) == 0)
       fprintf(out, " at line %u", c->position.line);
     else if (!c->is_of_process)
       fprintf(out, " at %s:%u", c->position.file, c->position.line);

@@ -34,9 +34,20 @@ static void print_widest(const struct outcome *run, FILE *out) {
     fputc('\n', out);
 }
 
+void sets_print_initial(const struct outcome *run, FILE *out) {
+  if (run->shape == NULL || run->shape->n_chosen == NULL)
+    return;
+  const char *digits = run->shape->n_chosen;
+  fputs("initial     ", out);
+  for (size_t n = strlen(digits); n > 0; n--)
+    fprintf(out, "%c%s", *digits++, n % 3 == 1 && n > 1 ? "," : "");
+  fputs(strcmp(run->shape->n_chosen, "1") == 0 ? " state\n" : " states\n", out);
+}
+
 void sets_print(const struct outcome *run, FILE *out) {
   const struct search_stats *f = &run->result->stats;
   uint64_t deadlocks;
+  sets_print_initial(run, out);
   fputs("states      ", out);
   if (f->stored == UINT64_MAX && run->digits != NULL)
     print_digits(run->digits, out);

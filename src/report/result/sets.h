@@ -9,5 +9,7 @@
 void sets_print(const struct outcome *, FILE *);
 /* Writes the keys "engine", "abstraction" and "sets". */
 void sets_write(const struct outcome *, struct json *);
+/* The line with the number of initial states, if the model chooses them. */
+void sets_print_initial(const struct outcome *, FILE *);
 
 #endif

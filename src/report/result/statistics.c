@@ -312,6 +312,7 @@ static void print_time(const struct outcome *run, bool all, FILE *out) {
 
 static void print_explicit(const struct outcome *run, bool all, FILE *out) {
   const struct search_stats *f = &run->result->stats;
+  sets_print_initial(run, out);
   print_states(run, all, out);
   if (run->marking != NULL)
     fprintf(out, "marking     at most %s token%s, %s in a place\n",

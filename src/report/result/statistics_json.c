@@ -309,6 +309,7 @@ static void write_counts(struct json *json, const struct outcome *run,
   write_stat(json, "visited", f, v->visited);
   write_stat(json, "matched", f, v->matched);
   write_stat(json, "open", f, v->open);
+  json_put_string(json, "initial", run->shape == NULL ? NULL : run->shape->n_chosen);
   char digits[24];
   snprintf(digits, sizeof digits, "%llu", (unsigned long long)v->stored);
   json_put_string(json, "digits",

@@ -255,6 +255,37 @@ const char *details_statement(struct details *d, const struct ts_edge *edge, uin
   return d->statement;
 }
 
+/* ---- actions ---- */
+
+static bool continues_step(const struct details *d, uint32_t i) {
+  const struct ts_mover *a = d->ts->shape->action[d->action[i - 1]].mover,
+                        *b = d->ts->shape->action[d->action[i]].mover;
+  return a != NULL && b != NULL && a->owner == b->owner && !a->is_merged;
+}
+
+static bool is_within(const struct details *d, uint32_t i, const struct ts_call *call) {
+  const struct ts_mover *m = d->ts->shape->action[d->action[i]].mover;
+  const struct ts_call *own = m->call;
+  while (own != NULL && own != call)
+    own = own->outer;
+  return own != NULL || m->role == TS_IMPLICIT;
+}
+
+const struct ts_call *details_action(const struct details *d, uint32_t i) {
+  const struct ts_mover *m = d->ts->shape->action[d->action[i]].mover;
+  const struct ts_call *found = NULL;
+  for (const struct ts_call *call = m == NULL ? NULL : m->call; call != NULL;
+       call = call->outer) {
+    bool is_whole = call->action != NULL;
+    for (uint32_t k = i; is_whole && k > 0 && continues_step(d, k); k--)
+      is_whole = is_within(d, k - 1, call);
+    for (uint32_t k = i + 1; is_whole && k < d->n_steps && continues_step(d, k); k++)
+      is_whole = is_within(d, k, call);
+    found = is_whole ? call : found;
+  }
+  return found;
+}
+
 /* ---- abridging ---- */
 
 struct selection {

@@ -82,6 +82,10 @@ bool details_skim(struct details *, struct inside *, const uint8_t *before, uint
 /* Examines the initialisers that gave the initial state its values. */
 void details_read_initial(struct details *, const uint8_t *state);
 
+/* The action (struct ts_call) that inner step i is part of, if that is a whole step of its
+ * process but for merging; or NULL. Of several, it is the outermost. */
+const struct ts_call *details_action(const struct details *, uint32_t i);
+
 /* Gives the inner steps that a reader should see the rank DETAILS_SHOWN. Returns how many
  * statements that leaves out. */
 uint32_t details_abridge(struct details *, const struct inside *, bool shows_all);

@@ -63,8 +63,9 @@ static void print_condition(const struct met_conditions *met, uint32_t i,
   const struct ts_fair_condition *c = &met->condition[i];
   const enum way way = way_of(met, i);
   FILE *out = steps->out;
-  fprintf(out, "%*s%sfair %s", steps_indent(steps), "", c->is_strong ? "strongly " : "",
-          c->is_of_process ? "" : "option of ");
+  fprintf(out, "%*s%sfair ", steps_indent(steps), "", c->is_strong ? "strongly " : "");
+  if (!c->is_of_process)
+    fprintf(out, "%s of ", c->action != NULL ? c->action : "option");
   fputs(c->owner->name, out);
   if (!c->is_of_process)
     fprintf(out, " at %s:%u", steps_file(steps, c->position.file), c->position.line);

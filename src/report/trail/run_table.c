@@ -92,6 +92,7 @@ static void describe(const struct steps *steps, const struct search_walk *walk,
     return;
   }
   uint32_t begin = 0;
+  const struct ts_call *last_action = NULL;
   while (begin < d->n_steps && !acts(d, begin))
     begin++;
   begin = begin == d->n_steps || culprit != NULL ? 0 : begin;
@@ -102,8 +103,14 @@ static void describe(const struct steps *steps, const struct search_walk *walk,
       if (culprit != NULL ? m != culprit || last != NULL
                           : d->rank[i] != DETAILS_SHOWN && (i != begin || i == 0))
         continue;
+      const struct ts_call *action = culprit != NULL ? NULL : details_action(d, i);
+      struct ts_mover call = *m;
+      if (action != NULL && action == last_action && last != NULL && m->owner == last->owner)
+        continue;
+      last_action = action;
+      call.position = action != NULL ? action->position : m->position;
       if (last == NULL)
-        set_place(shape, m, row);
+        set_place(shape, &call, row);
       const bool is_other =
           last != NULL && strcmp(steps_mover(shape, m), steps_mover(shape, last)) != 0;
       last = m;
@@ -113,7 +120,9 @@ static void describe(const struct steps *steps, const struct search_walk *walk,
         row->n_leading = (uint32_t)strlen(all);
       snprintf(text, sizeof text, " | %s: ", steps_mover(shape, m));
       append(all, is_other ? text : *all != '\0' ? "; " : "");
-      steps_mover_text(shape, m, details_statement(d, walk->edge, i, m), text, sizeof text);
+      steps_mover_text(shape, m,
+                       action != NULL ? action->action : details_statement(d, walk->edge, i, m),
+                       text, sizeof text);
       append(all, text);
     }
 }
@@ -241,6 +250,7 @@ static void add_step(struct builder *b, const struct search_walk *walk) {
   else
     details_read(d, b->steps->inside, walk->before, walk->before_length, edge->event);
   const uint8_t *state = state_of(b, walk, &length);
+  t->before = edge == NULL ? NULL : walk->before;
   const bool only_counts = edge != NULL && b->trail != NULL && details_folds(d, walk);
   const bool changes =
       state != NULL && (edge == NULL || (!only_counts && differs(t, state, length)));
@@ -281,6 +291,7 @@ static void build(struct builder *b) {
   struct steps *steps = b->steps;
   struct search_walk walk;
   if (b->step != NULL) {
+    b->table->before = NULL;
     if (b->step->edge != NULL)
       read_cells(b->table, b->step->before, b->step->before_length, true);
     add_step(b, b->step);

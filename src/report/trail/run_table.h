@@ -29,8 +29,9 @@ struct run_table {
   struct run_table_column *column;
   const struct filter *filter; /* the steps that it rejects are folded too; may be NULL */
   struct remarks remarks;
-  uint64_t error_step; /* a further step that is not folded, or 0 */
-  bool grows;          /* as in struct steps */
+  uint64_t error_step;   /* a further step that is not folded, or 0 */
+  bool grows;            /* as in struct steps */
+  const uint8_t *before; /* while cells are read: the state before the step, or NULL */
   /* Private: */
   struct arena *arena;
   uint32_t n_columns;

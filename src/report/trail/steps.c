@@ -494,12 +494,29 @@ static bool continue_output(const struct steps *steps, uint32_t i, bool *is_open
   return has_printed;
 }
 
+/* Prints the call of the action that inner step i is part of, unless *named stands for it
+ * already. True if it has. */
+static bool print_action(const struct steps *steps, uint32_t i, const char *label,
+                         struct ts_mover *named, const struct ts_mover *last) {
+  const struct ts_call *action = details_action(steps->details, i);
+  const struct ts_mover *m = steps->ts->shape->action[steps->details->action[i]].mover;
+  if (action == NULL || (named->call == action && named->owner == m->owner))
+    return false;
+  struct ts_mover call = *m;
+  call.call = action;
+  call.position = action->position;
+  print_mover(steps, action->action, label, &call, last, false);
+  *named = call;
+  return true;
+}
+
 /* In an abridged step, the output of a print statement stands for it. */
 static void print_movers(const struct steps *steps, uint64_t number, const struct ts_edge *edge,
                          const uint32_t *action, uint32_t n) {
   const struct ts_shape *shape = steps->ts->shape;
   const struct ts_mover *last = NULL;
   char text[24];
+  struct ts_mover named = {0};
   snprintf(text, sizeof text, "%llu", (unsigned long long)number);
   const char *label = text;
   bool is_open = false, follows_gap = false;
@@ -512,6 +529,10 @@ static void print_movers(const struct steps *steps, uint64_t number, const struc
       continue;
     fputs(is_open ? "\n" : "", steps->out);
     is_open = false;
+    if (print_action(steps, i, label, &named, last)) {
+      last = &named;
+      label = "";
+    }
     for (uint32_t m = 0; m < shape->action[action[i]].n_movers; m++) {
       const struct ts_mover *mover = &shape->action[action[i]].mover[m];
       print_mover(steps, details_statement(steps->details, edge, i, mover), label, mover, last,

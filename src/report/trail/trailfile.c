@@ -6,6 +6,8 @@
  */
 #include "report/trail/trailfile.h"
 
+#include "ts/starts.h"
+
 #include "report/trail/cause.h"
 #include "report/trail/cycle.h"
 
@@ -334,12 +336,25 @@ static bool read_cycle(struct reader *r, struct search_trail *trail) {
           finish_line(r) && next_line(r, "'error'"));
 }
 
+/* Negative values are written modulo 2^32. */
+static bool read_start(struct reader *r, struct trailfile *file) {
+  uint32_t value;
+  if (!take_word(r, " with"))
+    return true;
+  while (take_word(r, " ")) {
+    if (!take_number(r, &value))
+      return false;
+    *ARENA_PUSH(r->arena, &file->start) = (int32_t)value;
+  }
+  return true;
+}
+
 static bool read_events(struct reader *r, struct trailfile *file) {
   struct search_trail *trail = &file->error.trail;
   struct statements *s = &file->statements;
   if (!need_word(r, "initial ", "'invariant' or 'initial'") ||
-      !take_number(r, &trail->initial) || !finish_line(r) || !next_line(r, "'events'") ||
-      !need_word(r, "events ", "'events'"))
+      !take_number(r, &trail->initial) || !read_start(r, file) || !finish_line(r) ||
+      !next_line(r, "'events'") || !need_word(r, "events ", "'events'"))
     return false;
   uint32_t number_at = r->at;
   if (!take_number(r, &trail->n_events) || !finish_line(r))
@@ -501,6 +516,11 @@ static void write_number(FILE *out, uint32_t number) {
   putc_unlocked('0' + (int)(number % 10), out);
 }
 
+static void write_cell(void *out, uint32_t cell, int32_t value) {
+  fputs(cell == 0 ? " with " : " ", out);
+  write_number(out, (uint32_t)value);
+}
+
 static void write_events(FILE *out, const struct trailfile *trail) {
   const struct search_trail *run = &trail->error.trail;
   const struct statements *s = &trail->statements;
@@ -508,7 +528,10 @@ static void write_events(FILE *out, const struct trailfile *trail) {
     fprintf(out, "statement %u %u ", s->at[i].action, s->at[i].rank);
     write_texts(out, "", &s->at[i].name, 1);
   }
-  fprintf(out, "initial %u\nevents %u\n", run->initial, run->n_events);
+  fprintf(out, "initial %u", run->initial);
+  if (trail->shape != NULL && trail->shape->starts != NULL)
+    starts_read(trail->shape->starts, run->initial, write_cell, out);
+  fprintf(out, "\nevents %u\n", run->n_events);
   for (uint32_t i = 0; i < run->n_events; i++) {
     write_number(out, run->event[i].action);
     putc_unlocked(' ', out);

@@ -18,7 +18,7 @@
  *   path 0 12 14 15               an event named by its steps: its choice among the events
  *                                 with these steps, and their actions; one line per path
  *   statement 12 3 P[0]: x++      one line per action of the run (statements.h)
- *   initial 0                     which initial state
+ *   initial 7 with 0 1 1          which initial state; for a set (ts/starts.h), with its values
  *   events 2                      how many lines follow
  *   12 0 13                       action and choice of each event, and its further steps
  *   7 0
@@ -87,6 +87,10 @@ struct trailfile {
   struct ts_paths paths;         /* n is 0: the choices are those of the model */
   struct statements statements;  /* `first` is NULL if the trail has none */
   const char *purpose;           /* may be NULL */
+  struct {
+    int32_t *at;
+    uint32_t n, capacity;
+  } start; /* for reading: the values of the initial state, if the file has them */
   struct remarks remarks;
   struct search_error error; /* includes the trail, whose events live in the arena */
 };

@@ -2,6 +2,8 @@
  */
 #include "search/error/walk.h"
 
+#include "ts/starts.h"
+
 #include "base/guard.h"
 #include "ts/memory.h"
 
@@ -40,7 +42,7 @@ void walk_begin(struct search_walk *w, const struct ts *ts, const struct search_
                             .trail = trail,
                             .row = {walk_row(rows, WALK_PARENT), walk_row(rows, WALK_CHILD)},
                             .stride = rows->stride,
-                            .has_failed = trail->initial >= ts->shape->n_initial};
+                            .has_failed = !starts_has_number(ts->shape, trail->initial)};
 }
 
 void search_walk_open(struct search_walk *w, const struct ts *ts,

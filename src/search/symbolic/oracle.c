@@ -1,6 +1,8 @@
 /* oracle.c - see oracle.h. */
 #include "search/symbolic/oracle.h"
 
+#include "ts/starts.h"
+
 #include "search/symbolic/labels.h"
 
 #include "base/clock.h"
@@ -56,8 +58,24 @@ void oracle_load_initial(struct oracle *o, uint32_t which) {
   o->length = ts_code(o->ts)->initial(o->ts, which, memset(o->row, 0, ts_stride(o->ts->shape)));
 }
 
+static uint32_t find_in_set(struct oracle *o, const int32_t *state) {
+  const struct learner *l = o->learner;
+  struct ts_starts *set = o->ts->shape->starts;
+  const uint32_t *slot = o->ts->shape->start_slot;
+  int32_t *value = ARENA_ARRAY(l->d->arena, set->n_cells + 1, int32_t);
+  for (uint32_t i = 0; i < set->n_cells; i++)
+    value[i] = slot[i] == TS_NONE ? 0 : state[l->level[slot[i]]];
+  const uint32_t found = starts_find_number(
+      set, value, slot, ARENA_ARRAY(l->d->arena, set->first_node[set->n_cells] + 1, bool));
+  const uint32_t which = found == TS_NONE ? 0 : found;
+  oracle_load_initial(o, which);
+  return which;
+}
+
 uint32_t oracle_find_initial(struct oracle *o, const int32_t *state) {
   const struct learner *l = o->learner;
+  if (o->ts->shape->start_slot != NULL)
+    return find_in_set(o, state);
   for (uint32_t which = o->ts->shape->n_initial - 1; which > 0; which--) {
     uint32_t level = 0;
     oracle_load_initial(o, which);

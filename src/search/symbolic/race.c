@@ -1,6 +1,8 @@
 /* race.c - see race.h. */
 #include "search/symbolic/race.h"
 
+#include "ts/starts.h"
+
 #include "search/symbolic/agenda.h"
 #include "search/symbolic/answering.h"
 #include "search/symbolic/coarse.h"
@@ -69,7 +71,11 @@ static const bool *find_chosen(const struct ts *ts, const int32_t *first, struct
   bool *is_chosen = ARENA_ARRAY(arena, stepper_cells(ts->stepper), bool);
   uint8_t *row = arena_alloc(arena, ts_stride(ts->shape) + 8u);
   int32_t *cells = ARENA_ARRAY(arena, stepper_cells(ts->stepper), int32_t);
-  for (uint32_t which = 1; which < ts->shape->n_initial; which++) {
+  const uint32_t *slot = ts->shape->start_slot;
+  for (uint32_t i = 0; slot != NULL && i < ts->shape->starts->n_cells; i++)
+    if (slot[i] != TS_NONE)
+      is_chosen[slot[i]] = true;
+  for (uint32_t which = 1; slot == NULL && which < ts->shape->n_initial; which++) {
     ts_code(ts)->initial(ts, which, memset(row, 0, ts_stride(ts->shape)));
     stepper_encode(ts->stepper, row, cells);
     for (uint32_t i = 0; i < stepper_cells(ts->stepper); i++)

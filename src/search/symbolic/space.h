@@ -34,6 +34,7 @@ struct space {
   uint64_t n_deadlocks, until;
   bool is_audited; /* its complete set has passed the audit, or needs none */
   int32_t *state;  /* scratch */
+  dd *start_parts; /* likewise, by node of the model's set of initial states */
 };
 
 /* It must be closed in any case, and must not move. */

@@ -156,7 +156,7 @@ uint64_t supports_find(struct supports *s, struct state_view *view, const atomic
   if (s->is_chosen != NULL)
     memcpy(s->is_variable, s->is_chosen, n_cells);
   supports_mark_written(s, arena);
-  if (s->stepper->is_static)
+  if (s->is_static || s->stepper->is_static)
     take_static(&w);
   else
     walk(&w, view, stop);

@@ -79,17 +79,18 @@ static const char *guard_of(struct expand_writer *w, const struct promela_stmt *
                      test);
 }
 
+static bool may_change(const struct promela_expr *e, const void *unused) {
+  const struct promela_variable *v = e->variable;
+  (void)unused;
+  if (v != NULL)
+    return v->is_assigned || (v->channel == NULL && !v->is_parameter && v->owner != NULL);
+  return e->kind != PROMELA_CONST && e->kind != PROMELA_PID_VALUE &&
+         promela_operator(e) == IR_CONST;
+}
+
 /* True if the expression has the same value for the whole life of a process. */
 static bool is_fixed(const struct promela_expr *e) {
-  if (e == NULL || e->kind == PROMELA_CONST || e->kind == PROMELA_PID_VALUE)
-    return true;
-  const struct promela_variable *v = e->variable;
-  bool is = v == NULL ? promela_operator(e) != IR_CONST
-                      : !v->is_assigned &&
-                            (v->channel != NULL || v->is_parameter || v->owner == NULL);
-  for (uint32_t i = 0; i < e->arguments.n; i++)
-    is = is && is_fixed(e->arguments.at[i]);
-  return is && is_fixed(e->a) && is_fixed(e->b) && is_fixed(e->c);
+  return promela_find(e, may_change, NULL) == NULL;
 }
 
 static uint32_t count_fields(const struct promela_stmt *stmt) {
@@ -153,12 +154,7 @@ void expand_choice(struct expand_writer *w, const struct promela_stmt *stmt) {
 }
 
 static bool reads(const struct promela_expr *e, const struct promela_variable *v) {
-  if (e == NULL)
-    return false;
-  for (uint32_t i = 0; i < e->arguments.n; i++)
-    if (reads(e->arguments.at[i], v))
-      return true;
-  return e->variable == v || reads(e->a, v) || reads(e->b, v) || reads(e->c, v);
+  return promela_find(e, promela_is_use_of, v) != NULL;
 }
 
 /* The channel's expression is evaluated again after the receive, to rotate it back. */

@@ -209,6 +209,23 @@ static const char *access(struct expand_writer *w, const struct promela_expr *e)
   return text;
 }
 
+/* ---- min and max ---- */
+
+/* Both operands are written twice. */
+static struct term extremum(struct expand_writer *w, const struct promela_expr *e) {
+  const struct term a = term_of(w, e->a, VALUE), b = term_of(w, e->b, VALUE);
+  const struct term test = binary(w, e->kind == PROMELA_MIN ? IR_LT : IR_GT, a, b, false);
+  return primary(conditional(w, test.text, expand_value(w, e->a), expand_value(w, e->b)));
+}
+
+/* Without values, an index is out of range. */
+static struct term some_value(struct expand_writer *w, const struct promela_expr *e) {
+  const char *zero = expand_helper(w, false, "byte", "no_values", "[1]");
+  const char *index = conditional(w, term_of(w, e->b, TRUTH).text, "0", "-1");
+  return binary(w, IR_ADD, term_of(w, e->a, VALUE),
+                primary(EXPAND_TEXT(w, "%s[%s]", zero, guarded_index(w, index))), false);
+}
+
 /* ---- channels ---- */
 
 static bool has_same_fields(const struct promela_channel *a, const struct promela_channel *b) {
@@ -401,6 +418,17 @@ static struct term variable_term(struct expand_writer *w, const struct promela_e
   case PROMELA_COND:
     return primary(conditional(w, term_of(w, e->a, TRUTH).text, expand_value(w, e->b),
                                expand_value(w, e->c)));
+  case PROMELA_MIN:
+  case PROMELA_MAX:
+    return extremum(w, e);
+  case PROMELA_SOME:
+    return some_value(w, e);
+  case PROMELA_OVER:
+  case PROMELA_MESSAGE:
+    expand_refuse(w, e->span,
+                  "a binder over messages, since Spin's expressions cannot read them",
+                  "test for single messages by c?\?[…], or count them in a variable");
+    return primary("0");
   case PROMELA_IMPLIES:
     return binary(w, IR_OR, negation(w, e->a), term_of(w, e->b, use == GUARD ? GUARD : TRUTH),
                   true);
@@ -431,9 +459,13 @@ static struct term variable_term(struct expand_writer *w, const struct promela_e
 static struct term term_of(struct expand_writer *w, const struct promela_expr *e,
                            enum use use) {
   int32_t value;
-  if (++w->n_nodes == EXPAND_MAX_NODES)
+  if (w->n_nodes < EXPAND_MAX_NODES && e->shared != NULL && e->shared->size >= EXPAND_MAX_NODES)
+    w->n_nodes = EXPAND_MAX_NODES - 1;
+  if (++w->n_nodes == EXPAND_MAX_NODES) {
     diag_error(w->diag, e->span, "the expansion would have more than %d operators",
                EXPAND_MAX_NODES);
+    diag_hint(w->diag, "Spin has no definitions, so each use of an argument repeats it");
+  }
   if (w->n_nodes >= EXPAND_MAX_NODES)
     return primary("0");
   if (e->kind == PROMELA_CONST && e->symbol != NULL && e->symbol->value == e->value)

@@ -37,7 +37,8 @@ static const char *is_defined_if(struct expand_writer *w, const struct promela_e
 /* The test that the expression has no model error, or "" if it never has one. */
 static const char *is_defined(struct expand_writer *w, const struct promela_expr *e) {
   int32_t value;
-  if (e == NULL || promela_evaluate(e, PROMELA_NO_PID, &value))
+  if (e == NULL || w->n_nodes >= EXPAND_MAX_NODES || promela_size(e) >= EXPAND_MAX_NODES ||
+      promela_evaluate(e, PROMELA_NO_PID, &value))
     return "";
   const char *text = is_defined(w, e->a);
   if (e->kind == PROMELA_AND || e->kind == PROMELA_OR || e->kind == PROMELA_IMPLIES ||
@@ -51,6 +52,8 @@ static const char *is_defined(struct expand_writer *w, const struct promela_expr
        i++)
     text =
         all(w, text, within(w, i == 0 ? e->a : e->arguments.at[i - 1], e->variable->extent[i]));
+  if (e->kind == PROMELA_SOME)
+    return all(w, text, EXPAND_TEXT(w, "(%s)", expand_value(w, e->b)));
   if (e->kind == PROMELA_SHL || e->kind == PROMELA_SHR)
     return all(w, text, within(w, e->b, 32));
   if ((e->kind == PROMELA_DIV || e->kind == PROMELA_MOD) &&

@@ -325,6 +325,34 @@ static struct ir_expr *poll(struct promela_lower *l, const struct promela_expr *
   return result;
 }
 
+/* A variable may hold any channel, unless it keeps the one that it is declared with. */
+static struct ir_expr *message_field(struct promela_lower *l, const struct promela_expr *e) {
+  const struct promela_variable *v = e->a->variable;
+  const bool is_fixed = v->channel != NULL && !v->is_assigned;
+  const struct ir_type type = {.bits = (uint8_t)e->type.bits, .is_signed = e->type.is_signed};
+  struct ir_message *m = ARENA_NEW(l->arena, struct ir_message);
+  *m = (struct ir_message){e->position, e->value < 0 ? TS_NONE : (uint32_t)e->value,
+                           ir_type_range(is_fixed || e->value < 0 ? &type : NULL), e->text};
+  if (!is_fixed && e->capacity < l->model->max_capacity && !l->has_failed) {
+    diag_error(l->diag, e->a->span, "'%s' may hold a channel with more than %u messages",
+               v->name, e->capacity);
+    diag_hint(l->diag, "use a variable that keeps its channel, or one without a channel of its "
+                       "own after all channels are declared");
+    l->has_failed = true;
+  }
+  struct ir_expr *result = channel_query(l, IR_MESSAGE, e);
+  result->message = m;
+  return result;
+}
+
+static struct ir_expr *over_messages(struct promela_lower *l, const struct promela_expr *e) {
+  struct ir_expr *result = with_operand(l, IR_OVER, e);
+  struct ir_messages *messages = ARENA_NEW(l->arena, struct ir_messages);
+  *messages = (struct ir_messages){(enum ir_expr_kind)e->value, e->capacity};
+  result->messages = messages;
+  return result;
+}
+
 /* ---- other processes ---- */
 
 /* The condition that the process of the remote reference e is at this location. */
@@ -484,6 +512,14 @@ static void refuse_channels(struct promela_lower *l, const struct promela_expr *
   l->has_failed = true;
 }
 
+static struct ir_expr *old_value(struct promela_lower *l, const struct promela_expr *e) {
+  refuse_channels(l, e->a, &e->a->type);
+  l->in_old = true;
+  struct ir_expr *before = lower_expr(l, e->a);
+  l->in_old = false;
+  return old_of(l, before, e->span);
+}
+
 /* Appends the scalars for all values of the indices from this dimension on. */
 static void flatten_rows(struct promela_lower *l, struct lower_path *path,
                          const struct promela_expr *e, uint32_t dimension,
@@ -543,7 +579,9 @@ static struct ir_expr *unchanged(struct promela_lower *l, const struct promela_e
   for (uint32_t i = 0; i < e->arguments.n; i++) {
     refuse_channels(l, e->arguments.at[i], &e->arguments.at[i]->type);
     add_scalars(l, e->arguments.at[i], &now);
+    l->in_old = true;
     add_scalars(l, e->arguments.at[i], &before);
+    l->in_old = false;
   }
   assert(now.n == before.n);
   struct ir_expr *all = now.n == 0 || before.n == 0 ? lower_constant(l, 1, e->span)
@@ -568,6 +606,8 @@ static struct ir_expr *lower_other(struct promela_lower *l, const struct promela
     return as_term(IR_TERM_NFULL, lower_unary(l, IR_NOT, is_full(l, e)));
   case PROMELA_POLL:
     return poll(l, e);
+  case PROMELA_MESSAGE:
+    return message_field(l, e);
   case PROMELA_ENABLED:
     return with_operand(l, IR_ENABLED, e);
   case PROMELA_PC_VALUE:
@@ -581,8 +621,7 @@ static struct ir_expr *lower_other(struct promela_lower *l, const struct promela
   case PROMELA_REMOTE_VAR:
     return remote_variable(l, e, NULL);
   case PROMELA_OLD:
-    refuse_channels(l, e->a, &e->a->type);
-    return old_of(l, lower_expr(l, e->a), e->span);
+    return old_value(l, e);
   case PROMELA_UNCHANGED:
     return unchanged(l, e);
   case PROMELA_EVAL:
@@ -634,6 +673,8 @@ static struct ir_expr *lower_kind(struct promela_lower *l, const struct promela_
                      e->span);
   case PROMELA_NP:
     return lower_new(l, IR_NONPROGRESS, e->span);
+  case PROMELA_OVER:
+    return over_messages(l, e);
   case PROMELA_COND:
     return conditional(l, e);
   case PROMELA_IMPLIES:
@@ -673,7 +714,7 @@ static struct ir_expr *lower_plain(struct promela_lower *l, const struct promela
 struct ir_expr *lower_expr(struct promela_lower *l, const struct promela_expr *e) {
   const bool was_unrolled = l->is_unrolled;
   l->is_unrolled = e->is_unrolled;
-  struct ir_expr *lowered = lower_form(l, e, e->form, lower_plain);
+  struct ir_expr *lowered = lower_sharing(l, e, lower_plain);
   l->is_unrolled = was_unrolled;
   lowered->is_argument |=
       e->is_bound || (e->is_unrolled && !lowered->is_form && lowered->kind == IR_CONST &&

@@ -19,7 +19,7 @@ struct ir_expr *lower_form(struct promela_lower *l, const struct promela_expr *e
   if (given == NULL)
     return lower(l, e);
   struct ir_form *form = ARENA_NEW(l->arena, struct ir_form), *outer = l->quantifier;
-  l->quantifier = given->kind <= IR_SUM ? form : NULL;
+  l->quantifier = given->kind < IR_LET ? form : NULL;
   struct ir_expr *x = lower_form(l, e, given->inner, lower);
   l->quantifier = outer;
   form->kind = given->kind;

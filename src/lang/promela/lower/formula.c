@@ -217,7 +217,7 @@ static const char *values_of(struct arena *arena, const struct promela_expr *e) 
 }
 
 static bool has_eventually(const struct promela_expr *e) {
-  return e != NULL &&
+  return e != NULL && e->shared == NULL &&
          (e->kind == PROMELA_EVENTUALLY || has_eventually(e->a) || has_eventually(e->b));
 }
 
@@ -265,8 +265,9 @@ static const struct ltl_node *node_of(struct formula_builder *r, const struct pr
 
 /* A `let` or a `count` is one condition. So is any quantifier if there are too many copies. */
 static bool is_leaf(const struct formula_builder *r, const struct promela_expr *e) {
-  if (e->kind != PROMELA_NOT && e->kind != PROMELA_AND && e->kind != PROMELA_OR &&
-      e->kind < PROMELA_ALWAYS)
+  if ((e->kind != PROMELA_NOT && e->kind != PROMELA_AND && e->kind != PROMELA_OR &&
+       e->kind < PROMELA_ALWAYS) ||
+      (e->shared != NULL && e->shared->size > IR_VAST))
     return true;
   for (const struct promela_form *form = e->form; form != NULL; form = form->inner)
     if (form->kind != IR_COPY && (form->kind > IR_EXISTS || r->keeps_quantifiers))

@@ -211,6 +211,7 @@ static void lower_initially(struct promela_lower *l, const struct language_optio
                                 .mtypes = l->model->mtypes,
                                 .globals = l->model->globals,
                                 .proctypes = {&l->model->initially, 1, 1},
+                                .max_capacity = l->model->max_capacity,
                                 .has_long_channel = l->model->has_long_channel};
   const struct language_options plain = {.sends_may_lose = options->sends_may_lose,
                                          .ignores_assertions = options->ignores_assertions};

@@ -97,7 +97,10 @@ struct promela_lower {
   bool in_initially;                /* that sequence is being scanned */
   bool is_unrolled;                 /* the expression being lowered is from a binder or `let` */
   struct ir_form *quantifier;       /* the one whose copies are being lowered, or NULL */
-  uint32_t position;                /* for the receive being lowered; see ir_operation */
+  struct lower_scope *scope;        /* of the shared values being lowered, or NULL */
+  uint64_t n_scopes;
+  bool in_old;       /* the value before a step is being lowered */
+  uint32_t position; /* for the receive being lowered; see ir_operation */
   bool has_failed;
   bool lists_conditions;           /* LANGUAGE_CONDITIONS */
   bool has_claim;                  /* some search may run a claim */
@@ -127,6 +130,13 @@ struct lower_effects {
   struct ir_effect *at;
   uint32_t n, capacity;
 };
+
+/* ---- shared.c ---- */
+
+/* Like lower_form() for all forms of an expression, but shares values (ir/types.h). */
+struct ir_expr *lower_sharing(struct promela_lower *, const struct promela_expr *,
+                              struct ir_expr *(*lower)(struct promela_lower *,
+                                                       const struct promela_expr *));
 
 /* ---- scan.c ---- */
 

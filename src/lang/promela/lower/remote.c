@@ -36,27 +36,24 @@ void lower_check_own(struct promela_lower *l, const struct promela_expr *constan
   diag_hint(l->diag, "write the condition for each process, with its number");
 }
 
-/* Like promela_fold(), with comparisons and logic. */
-static bool is_constant(const struct promela_expr *e, int32_t *value) {
-  const enum ir_expr_kind op = promela_operator(e);
-  int32_t a, b = 0;
-  *value = e->value;
-  return e->kind == PROMELA_CONST ||
-         (ir_is_operator(op) && (e->b == NULL || is_constant(e->b, &b)) &&
-          is_constant(e->a, &a) && ir_fold(op, a, b, value));
-}
-
 /* True if `e` is a constant with this truth value. */
 static bool is_always(const struct promela_expr *e, bool truth) {
   int32_t value;
-  return is_constant(e, &value) && (value != 0) == truth;
+  return promela_evaluate(e, PROMELA_NO_PID, &value) && (value != 0) == truth;
 }
 
 /* A model of any size may guard the numbers that small sizes lack: N > 2 -> P[2]@done. */
 bool lower_mark_idle(struct promela_expr *e, bool is_idle) {
   if (e == NULL)
     return false;
+  struct promela_shared *s = e->shared; /* it is idle only if all its uses are */
   e->is_idle = is_idle;
+  if (s != NULL && s->is_marked && (is_idle || !s->is_idle))
+    return false;
+  if (s != NULL) {
+    s->is_marked = true;
+    s->is_idle = is_idle;
+  }
   if (e->kind == PROMELA_AND || e->kind == PROMELA_OR || e->kind == PROMELA_IMPLIES)
     is_idle = is_idle || is_always(e->a, e->kind == PROMELA_OR) ||
               is_always(e->b, e->kind != PROMELA_AND);

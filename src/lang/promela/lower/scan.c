@@ -56,8 +56,10 @@ static void scan_exprs(struct promela_lower *l, const struct promela_exprs *list
 }
 
 static void scan_expr(struct promela_lower *l, const struct promela_expr *e) {
-  if (e == NULL)
+  if (e == NULL || (e->shared != NULL && e->shared->scanned_by == l))
     return;
+  if (e->shared != NULL)
+    e->shared->scanned_by = l;
   if (l->in_initially)
     lower_check_initially_expr(l, e);
   if (e->kind == PROMELA_REMOTE_LABEL && e->label != NULL)

@@ -85,14 +85,12 @@ static bool is_message(const struct flow_node *node) {
          (node->stmt->kind == PROMELA_SEND || node->stmt->kind == PROMELA_RECEIVE);
 }
 
+static bool is_local_of(const struct promela_expr *e, const void *owner) {
+  return e->kind == PROMELA_VARIABLE && e->variable->owner == owner;
+}
+
 static bool reads_local(const struct promela_expr *e, const struct promela_proctype *owner) {
-  if (e == NULL)
-    return false;
-  bool any = e->kind == PROMELA_VARIABLE && e->variable->owner == owner;
-  for (uint32_t i = 0; i < e->arguments.n; i++)
-    any |= reads_local(e->arguments.at[i], owner);
-  return any || reads_local(e->a, owner) || reads_local(e->b, owner) ||
-         reads_local(e->c, owner);
+  return promela_find(e, is_local_of, owner) != NULL;
 }
 
 /* Whether a message of the trace names one of its own variables, which have no storage. */

@@ -317,6 +317,8 @@ struct promela_model {
     uint32_t n, capacity;
     struct pair_map index;            /* by source and offset */
   } asserted;                         /* the assertions, and the quantifiers in them */
+  uint64_t n_walks;                   /* see struct promela_shared */
+  uint32_t max_capacity;              /* of the channels that are declared so far */
   struct promela_proctype *initially; /* may be NULL */
   struct span first_fairness;         /* as in struct ir_model */
   /* Features that need special support in the search. */

@@ -28,7 +28,8 @@ struct promela_call {
   struct span span; /* the name and arguments at the call site */
   struct span definition;
   const struct promela_call *outer; /* the enclosing call, or NULL */
-  const struct ts_call *shown;      /* the call as reports show it */
+  struct ts_call *shown;            /* the call as reports show it */
+  const char *valued;               /* its text, with the values of bound names */
   const char **key; /* by argument (shown.c); freed with the model's `tree` arena */
 };
 

@@ -27,6 +27,10 @@ struct promela_label;
  *                a                    0 or 1
  *  POLL          a, arguments,        a?[args] a??[args]: could be received now; arguments as
  *                random               of RECEIVE
+ *  MESSAGE       a, value, position,  field `value` of the message at this position in channel
+ *                capacity, text       a, or for -1 whether there is one. text: its bound name
+ *  OVER          a, value, capacity   a, which joins the copies for these positions by the
+ *                                     operator `value`
  *  RUN           proctype, arguments, number of the new process; 0, and not executable, if
  *                priority             there are too many. priority is NULL if omitted
  *  ENABLED       a                    the process a can move
@@ -71,6 +75,7 @@ enum promela_expr_kind {
   PROMELA_FULL,
   PROMELA_NFULL,
   PROMELA_POLL,
+  PROMELA_MESSAGE,
   PROMELA_RUN,
   PROMELA_ENABLED,
   PROMELA_PC_VALUE,
@@ -100,6 +105,23 @@ struct promela_form {
   const struct promela_form *inner;
 };
 
+/* A value that several nodes stand for: an argument of a `let`, or the result of a call. Each
+ * of them is a shallow copy of `value`, so as a tree an expression may be exponentially large.
+ * A pass therefore enters the value once, and keeps its result here. It is never temporal. */
+struct promela_shared {
+  const struct promela_expr *value;
+  uint32_t size;      /* its nodes as a tree; it saturates */
+  uint64_t *n_walks;  /* the model's count of them, which gives each its number */
+  uint64_t last_walk; /* the latest one that has entered it */
+  bool is_checked, is_marked, is_idle; /* by promela_check_value() and lower_mark_idle() */
+  const void *scanned_by;
+  struct {
+    bool is_valid, is_known;
+    int32_t pid, value;
+  } evaluated;                  /* the latest result of promela_evaluate() */
+  struct lower_shared *lowered; /* see lower/shared.c */
+};
+
 struct promela_expr {
   enum promela_expr_kind kind;
   struct span span;
@@ -115,6 +137,8 @@ struct promela_expr {
   bool is_idle;       /* a constant guard rules it out; set by lower_mark_idle() */
   bool is_part; /* a variable, field or remote variable that is an argument of UNCHANGED */
   int32_t value;
+  uint16_t position, capacity;
+  struct promela_shared *shared;   /* the value that it is a use of, or NULL */
   const struct promela_form *form; /* the outermost one, or NULL */
   const char *macro;               /* as in struct ir_expr */
   const struct promela_symbol *symbol;
@@ -138,12 +162,21 @@ static inline enum ir_expr_kind promela_operator(const struct promela_expr *e) {
 /* Whether there is a temporal operator inside. These come last in the enum, from PROMELA_ALWAYS
  * on. NULL has none. */
 static inline bool promela_is_temporal(const struct promela_expr *e) {
-  if (e == NULL)
+  if (e == NULL || e->shared != NULL)
     return false;
   if (e->kind == PROMELA_NOT || e->kind == PROMELA_AND || e->kind == PROMELA_OR ||
       e->kind == PROMELA_IMPLIES || e->kind == PROMELA_EQUIVALENT)
     return promela_is_temporal(e->a) || promela_is_temporal(e->b);
   return e->kind >= PROMELA_ALWAYS;
 }
+
+/* The first node that passes the test, or NULL. A shared value is searched once (find.c). */
+typedef bool promela_test(const struct promela_expr *, const void *context);
+const struct promela_expr *promela_find(const struct promela_expr *, promela_test *,
+                                        const void *context);
+/* Its nodes as a tree. It saturates. */
+uint32_t promela_size(const struct promela_expr *);
+/* For promela_find(): a variable or field that is this struct promela_variable. */
+bool promela_is_use_of(const struct promela_expr *, const void *variable);
 
 #endif

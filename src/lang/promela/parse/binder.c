@@ -1,7 +1,9 @@
 /* binder.c - parses a binder, and reads the text that follows it once for each of its values.
  *
  *   binder  ( range {, range} [where condition] )
- *   range   NAME : expr .. expr | NAME in PROCTYPE
+ *   range   NAME : expr .. expr | NAME in PROCTYPE | channel ? pattern
+ *   pattern field {, field} | field ( pattern )
+ *   field   NAME | _ | constant | eval ( expr )
  *
  * A *dry* pass comes first, in which the names have no values. It finds the end of the body,
  * and reports the errors of a body that no value reaches. The stream is then rewound for each
@@ -32,21 +34,47 @@ static bool finds_dots(struct promela_parser *p) {
   return false;
 }
 
+/* Consumes tokens up to the `?` of `NAME[…].NAME ? …`. False if they are anything else, such as
+ * a poll. */
+static bool finds_question(struct promela_parser *p) {
+  for (uint32_t depth = 0; !promela_at(p, PROMELA_T_END); promela_advance(p)) {
+    if (promela_at(p, PROMELA_T_LBRACKET))
+      depth++;
+    else if (depth > 0)
+      depth -= promela_at(p, PROMELA_T_RBRACKET);
+    else if (!promela_at(p, PROMELA_T_NAME) && !promela_at(p, PROMELA_T_DOT))
+      break;
+  }
+  return (promela_take(p, PROMELA_T_RECEIVE) || promela_take(p, PROMELA_T_RANDOM_RECEIVE)) &&
+         !promela_at(p, PROMELA_T_LBRACKET);
+}
+
+enum range_kind { NO_RANGE, OF_NUMBERS, OF_MESSAGES };
+
+/* What begins this many tokens ahead. */
+static enum range_kind range_ahead(struct promela_parser *p, uint32_t n_tokens) {
+  const struct promela_mark start = promela_mark(p);
+  enum range_kind kind = NO_RANGE;
+  p->n_silent++;
+  while (n_tokens-- > 0)
+    promela_advance(p);
+  if (!promela_take(p, PROMELA_T_NAME))
+    kind = NO_RANGE;
+  else if (promela_at_word(p, "in") || promela_at(p, PROMELA_T_COLON))
+    kind = !promela_take(p, PROMELA_T_COLON) || finds_dots(p) ? OF_NUMBERS : NO_RANGE;
+  else if (finds_question(p))
+    kind = OF_MESSAGES;
+  p->n_silent--;
+  promela_rewind(p, &start);
+  p->log.n = start.n_logged;
+  return kind;
+}
+
 bool promela_at_binder(struct promela_parser *p, const char *word) {
   if (!promela_at_word(p, word) || promela_peek(p)->kind != PROMELA_T_LPAREN ||
       promela_intern_text(p, word)->inline_def != NULL)
     return false;
-  const struct promela_mark start = promela_mark(p);
-  p->n_silent++;
-  promela_advance(p);
-  promela_advance(p);
-  const bool is_binder =
-      promela_take(p, PROMELA_T_NAME) &&
-      (promela_at_word(p, "in") || (promela_take(p, PROMELA_T_COLON) && finds_dots(p)));
-  p->n_silent--;
-  promela_rewind(p, &start);
-  p->log.n = start.n_logged;
-  return is_binder;
+  return range_ahead(p, 2) != NO_RANGE;
 }
 
 /* ---- ranges ---- */
@@ -179,7 +207,7 @@ static const char *hidden_meaning(struct promela_parser *p, const struct promela
 }
 
 /* Consumes the name of a range. Those in a `let` are checked where it is defined. */
-static struct promela_name *parse_name(struct promela_parser *p) {
+static struct promela_name *parse_name(struct promela_parser *p, bool is_field) {
   if (!promela_at(p, PROMELA_T_NAME)) {
     promela_unexpected(p, "a name and its range");
     return NULL;
@@ -190,7 +218,10 @@ static struct promela_name *parse_name(struct promela_parser *p) {
     hidden = "declared by the language";
   if (hidden != NULL) {
     if (promela_error(p, p->token.position, "'%s' is already %s", name->text, hidden))
-      promela_hint(p, "a binder declares a name of its own: choose another one");
+      promela_hint(p, "a binder declares a name of its own: choose another one%s",
+                   is_field
+                       ? arena_printf(p->arena, ", or match its value by eval(%s)", name->text)
+                       : "");
     return NULL;
   }
   promela_advance(p);
@@ -203,11 +234,16 @@ struct unrolling {
   const struct promela_binder *binder;
   const struct promela_bound *outer; /* the innermost name that its copies do not show */
   uint32_t n_logged;                 /* the log keeps this length between copies */
+  struct promela_expr *filter;       /* the messages of the enclosing ranges match; or NULL */
 };
 
 static const char *join_values(struct promela_parser *p, const struct promela_bound *bound,
                                const struct promela_bound *outer) {
   const char *before = bound->previous == outer ? "" : join_values(p, bound->previous, outer);
+  if (bound->argument != NULL)
+    return before;
+  if (bound->shown != NULL)
+    return arena_printf(p->tree, "%s%s%s", before, *before == '\0' ? "" : ", ", bound->shown);
   return arena_printf(p->tree, "%s%s%s = %d", before, *before == '\0' ? "" : ", ",
                       bound->name->text, (int)bound->number);
 }
@@ -232,6 +268,11 @@ static bool parse_copy(struct promela_parser *p, const struct unrolling *u) {
   }
   if (!promela_expect(p, PROMELA_T_RPAREN, "after the ranges"))
     return false;
+  if (u->filter != NULL) {
+    struct promela_expr *filter = promela_copy_expr(p, u->filter);
+    copy.where =
+        copy.where == NULL ? filter : promela_joint(p, PROMELA_AND, filter, copy.where);
+  }
   copy.values = copy.is_dry ? "" : join_values(p, p->bound, u->outer);
   return u->binder->parse_body(p, &copy, u->binder->context);
 }
@@ -245,11 +286,192 @@ static void warn_if_empty(struct promela_parser *p, struct span span, struct ran
                (long long)range.first, (long long)range.last);
 }
 
+static bool parse_ranges(struct promela_parser *, const struct unrolling *);
+
+/* What follows a range, for one of its values. */
+static bool parse_rest(struct promela_parser *p, const struct unrolling *u) {
+  return (promela_take(p, PROMELA_T_COMMA) ? parse_ranges(p, u) : parse_copy(p, u)) &&
+         !p->panic;
+}
+
+static void note_name(struct promela_parser *p, const struct promela_name *name,
+                      struct promela_position begin) {
+  if (p->observe != NULL && p->n_dry > 0 && p->n_silent == 0)
+    *ARENA_PUSH(p->arena, &p->binder_names) =
+        (struct promela_declared_name){name->text, begin.span, promela_span_from(p, begin)};
+}
+
+/* ---- messages ---- */
+
+/* One position in a channel, while its pattern is read. */
+struct message {
+  struct promela_expr *channel;
+  const struct promela_channel *declared; /* NULL if only the run decides that */
+  uint32_t position, capacity, n_fields;
+  struct promela_expr *matches;
+};
+
+/* Field -1 is the test that there is a message. */
+static struct promela_expr *field_of(struct promela_parser *p, const struct message *m,
+                                     int32_t field) {
+  struct promela_expr *e =
+      promela_new_expr(p, PROMELA_MESSAGE, promela_position_of(m->channel));
+  const struct promela_channel *c = m->declared;
+  e->a = m->channel;
+  e->height = m->channel->height + 1;
+  e->value = field;
+  e->position = (uint16_t)m->position;
+  e->capacity = (uint16_t)m->capacity;
+  if (field < 0)
+    e->type = (struct promela_type){.base = PROMELA_BIT, .is_bool = true, .bits = 1};
+  else if (c != NULL && c->fields.n == c->n_scalars && (uint32_t)field < c->fields.n &&
+           c->fields.at[field].base != PROMELA_STRUCT)
+    e->type = c->fields.at[field];
+  return e;
+}
+
+static struct promela_expr *parse_matched(struct promela_parser *p) {
+  const struct promela_position begin = p->token.position;
+  if (promela_take(p, PROMELA_T_EVAL) && !promela_at(p, PROMELA_T_LPAREN))
+    return promela_unexpected(p, "'(' after 'eval'"), NULL;
+  const bool is_negated = promela_take(p, PROMELA_T_MINUS);
+  struct promela_expr *e = p->grammar->primary(p);
+  if (e != NULL && promela_is_temporal(e))
+    return promela_error(p, begin, "a pattern cannot have a temporal operator"), NULL;
+  return e != NULL && is_negated ? promela_joint(p, PROMELA_NEG, e, NULL) : e;
+}
+
+/* As in a receive, the name of a constant, a `let` or an enclosing binder is a value. */
+static bool parse_field(struct promela_parser *p, struct message *m) {
+  struct promela_expr *field = field_of(p, m, (int32_t)m->n_fields++);
+  const struct promela_name *known =
+      promela_at(p, PROMELA_T_NAME) ? promela_intern(p, p->token.text, p->token.length) : NULL;
+  if (promela_at_word(p, "_")) {
+    promela_advance(p);
+  } else if (known == NULL || known->symbol != NULL || known->let != NULL ||
+             promela_find_bound(p) != NULL) {
+    struct promela_expr *value = parse_matched(p);
+    if (value == NULL)
+      return false;
+    m->matches =
+        promela_joint(p, PROMELA_AND, m->matches, promela_joint(p, PROMELA_EQ, field, value));
+  } else {
+    struct promela_bound *bound = ARENA_NEW(p->tree, struct promela_bound);
+    field->span = p->token.position.span;
+    *bound = (struct promela_bound){
+        .call = p->token.position.call, .has_value = p->n_dry == 0, .argument = field};
+    bound->name = parse_name(p, true);
+    if (bound->name == NULL)
+      return false;
+    field->text = bound->name->text;
+    promela_push_bound(p, bound);
+  }
+  return promela_check_height(p, m->matches);
+}
+
+/* A comma may also begin the next range. */
+static bool parse_pattern(struct promela_parser *p, struct message *m) {
+  uint32_t depth = 0;
+  for (bool goes_on = true; goes_on;) {
+    if (!parse_field(p, m))
+      return false;
+    goes_on = promela_at(p, PROMELA_T_LPAREN) ||
+              (promela_at(p, PROMELA_T_COMMA) && range_ahead(p, 1) == NO_RANGE);
+    depth += promela_at(p, PROMELA_T_LPAREN);
+    if (goes_on)
+      promela_advance(p);
+  }
+  while (depth-- > 0)
+    if (!promela_expect(p, PROMELA_T_RPAREN, "after the fields of the message"))
+      return false;
+  if (m->declared == NULL || m->n_fields == m->declared->n_scalars)
+    return true;
+  if (promela_error(p, promela_position_of(m->channel),
+                    "the messages of '%s' have %u field%s, but this pattern has %u",
+                    m->channel->variable->name, m->declared->n_scalars,
+                    m->declared->n_scalars == 1 ? "" : "s", m->n_fields))
+    promela_hint(p, "write _ for each field that does not matter");
+  return false;
+}
+
+/* The pattern and all that follows it, for one position. */
+static bool parse_message(struct promela_parser *p, struct unrolling u, struct message m) {
+  const struct promela_bound *outer = p->bound;
+  struct promela_bound position = {.name = promela_intern_text(p, "?"),
+                                   .shown =
+                                       arena_printf(p->tree, "message %u", m.position + 1)};
+  promela_push_bound(p, &position);
+  m.matches = field_of(p, &m, -1);
+  bool ok = parse_pattern(p, &m);
+  u.filter = promela_share(
+      p, u.filter == NULL ? m.matches : promela_joint(p, PROMELA_AND, u.filter, m.matches));
+  ok = ok && parse_rest(p, &u);
+  for (; p->bound != outer; promela_pop_bound(p))
+    if (p->bound->argument != NULL)
+      note_name(p, p->bound->name, promela_position_of(p->bound->argument));
+  return ok;
+}
+
+/* A variable without a channel of its own may hold any that is declared so far. */
+static bool parse_channel(struct promela_parser *p, const struct unrolling *u,
+                          struct message *m) {
+  const struct promela_position begin = p->token.position;
+  if (u->binder->join == NULL) {
+    if (promela_error(p, begin, "'%s' cannot range over messages", u->binder->word))
+      promela_hint(p, "only a quantifier can; a receive takes one that matches");
+    return false;
+  }
+  const struct promela_expr *e = promela_parse_lvalue(p, false);
+  if (e == NULL)
+    return false;
+  promela_advance(p);
+  *m = (struct message){.channel = promela_share(p, e),
+                        .declared = e->variable != NULL ? e->variable->channel : NULL};
+  m->capacity = p->n_dry > 0          ? 1
+                : m->declared != NULL ? m->declared->capacity
+                                      : p->model->max_capacity;
+  if (p->n_dry == 0 && (e->variable == NULL || e->type.base != PROMELA_CHAN))
+    promela_error(p, begin, "this is not a channel");
+  else if (m->capacity == 0 && m->declared != NULL)
+    promela_error(p, begin, "'%s' is a rendezvous channel, which holds no messages",
+                  e->variable->name);
+  else if (m->capacity == 0 &&
+           promela_error(p, begin, "the capacity of this channel is unknown"))
+    promela_hint(p, "declare the channels that it may hold before this quantifier");
+  return !p->panic;
+}
+
+/* There is a copy for each position, which counts only if a message there matches. */
+static bool parse_messages(struct promela_parser *p, const struct unrolling *u) {
+  const struct promela_binder *b = u->binder;
+  struct message m;
+  if (!parse_channel(p, u, &m) || !promela_nest(p))
+    return false;
+  const struct promela_mark after = promela_mark(p);
+  const uint32_t first = b->join(p, b->context, UINT32_MAX, 0);
+  bool ok = true;
+  for (uint32_t next = first; ok && m.position < m.capacity; m.position++) {
+    promela_rewind(p, &after);
+    if (p->n_dry == 0)
+      p->log.n = MIN_OF(p->log.n, u->n_logged);
+    ok = parse_message(p, *u, m);
+    next = b->join(p, b->context, next, 0);
+  }
+  if (ok)
+    b->join(p, b->context, first, m.capacity);
+  p->depth--;
+  return ok;
+}
+
+/* ---- all ranges ---- */
+
 /* Parses the ranges from the current one on, and then the body, for all their values. */
 static bool parse_ranges(struct promela_parser *p, const struct unrolling *u) {
+  if (promela_peek(p)->kind != PROMELA_T_COLON && range_ahead(p, 0) == OF_MESSAGES)
+    return parse_messages(p, u);
   const struct promela_position begin = p->token.position;
   struct range range = {0};
-  struct promela_name *name = parse_name(p);
+  struct promela_name *name = parse_name(p, false);
   if (name == NULL || !parse_range(p, &range) || !promela_nest(p))
     return false;
   warn_if_empty(p, promela_span_from(p, begin), range);
@@ -270,13 +492,10 @@ static bool parse_ranges(struct promela_parser *p, const struct unrolling *u) {
     promela_rewind(p, &after);
     if (p->n_dry == 0)
       p->log.n = MIN_OF(p->log.n, u->n_logged);
-    ok =
-        (promela_take(p, PROMELA_T_COMMA) ? parse_ranges(p, u) : parse_copy(p, u)) && !p->panic;
+    ok = parse_rest(p, u);
   }
   promela_pop_bound(p);
-  if (p->observe != NULL && p->n_dry > 0 && p->n_silent == 0)
-    *ARENA_PUSH(p->arena, &p->binder_names) =
-        (struct promela_declared_name){name->text, begin.span, promela_span_from(p, begin)};
+  note_name(p, name, begin);
   p->depth--;
   return ok;
 }

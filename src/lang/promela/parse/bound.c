@@ -42,6 +42,54 @@ struct promela_expr *promela_with_form(struct promela_parser *p, struct promela_
   return e;
 }
 
+/* A remote reference is resolved later, and so must its copy be. */
+struct promela_expr *promela_copy_expr(struct promela_parser *p, const struct promela_expr *e) {
+  struct promela_expr *copy = ARENA_NEW(p->tree, struct promela_expr);
+  const bool is_remote = e->kind == PROMELA_REMOTE_LABEL || e->kind == PROMELA_REMOTE_VAR;
+  *copy = *e;
+  for (uint32_t i = p->fixups.n; is_remote && i-- > 0;)
+    if (p->fixups.at[i].expr == e) {
+      struct promela_fixup fixup = p->fixups.at[i];
+      fixup.expr = copy;
+      *ARENA_PUSH(p->arena, &p->fixups) = fixup;
+      break;
+    }
+  return copy;
+}
+
+/* A variable may be used as more than a value, so its indices are shared too. */
+struct promela_expr *promela_share(struct promela_parser *p, const struct promela_expr *e) {
+  struct promela_expr *copy = promela_copy_expr(p, e);
+  const bool is_path = e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD;
+  if (p->n_dry > 0 || e->kind == PROMELA_CONST || promela_is_temporal(e) ||
+      (e->shared != NULL && e->shared->value->form == e->form))
+    return copy;
+  if (is_path && e->shared == NULL) {
+    copy->a = e->a == NULL ? NULL : promela_share(p, e->a);
+    copy->b = e->b == NULL ? NULL : promela_share(p, e->b);
+    copy->arguments = (struct promela_exprs){0};
+    for (uint32_t i = 0; i < e->arguments.n; i++)
+      *ARENA_PUSH(p->tree, &copy->arguments) = promela_share(p, e->arguments.at[i]);
+  }
+  if (is_path && (e->type.base == PROMELA_STRUCT || e->type.base == PROMELA_CHAN ||
+                  (e->a == NULL && e->variable->is_array)))
+    return copy;
+  struct promela_expr *use = promela_copy_expr(p, copy);
+  use->shared = ARENA_NEW(p->tree, struct promela_shared);
+  *use->shared = (struct promela_shared){
+      .value = copy, .size = promela_size(copy), .n_walks = &p->model->n_walks};
+  return use;
+}
+
+void promela_begin_value(struct promela_parser *p) {
+  if (p->n_open++ == 0)
+    p->results = (struct promela_results){0};
+}
+
+void promela_end_value(struct promela_parser *p) {
+  p->n_open--;
+}
+
 void promela_begin_dry(struct promela_parser *p) {
   if (p->n_dry++ > 0)
     return;

@@ -19,6 +19,10 @@ bool promela_check_value(struct promela_parser *p, const struct promela_expr *e,
     promela_error(p, promela_position_of(e), "'_' has no value: it can only be written");
     return false;
   }
+  if (e->shared != NULL && e->shared->is_checked && e->kind != PROMELA_RUN)
+    return true;
+  if (e->shared != NULL)
+    e->shared->is_checked = true;
   promela_note_expr(p, e);
   if (e->kind == PROMELA_POLL) {
     promela_warn_of_message(p, e->a, &e->arguments);

@@ -31,7 +31,7 @@ static bool parse_list(struct promela_parser *p, struct promela_variable *variab
     return false;
   for (uint32_t i = 0; i < variable->list.n; i++) {
     int32_t value;
-    if (!promela_fold(variable->list.at[i], &value)) {
+    if (!promela_is_constant(p, variable->list.at[i], &value)) {
       promela_error(p, promela_position_of(variable->list.at[i]),
                     "the values in this list must be constants");
       return false;
@@ -89,7 +89,7 @@ static bool parse_initial(struct promela_parser *p, const struct declaration *d,
     return false;
   promela_note_initial(p, variable);
   int32_t value;
-  if (d->where == PROMELA_DECL_FIELD && !promela_fold(variable->initial, &value)) {
+  if (d->where == PROMELA_DECL_FIELD && !promela_is_constant(p, variable->initial, &value)) {
     promela_error(p, promela_position_of(variable->initial),
                   "the initial value of a field must be a constant");
     return false;
@@ -115,7 +115,8 @@ static int32_t positive_length(int32_t number) {
  * not be one. */
 static int32_t unrevised_length(const struct promela_variable *v) {
   int32_t value = 0;
-  if (v == NULL || v->is_array || (v->initial != NULL && !promela_fold(v->initial, &value)))
+  if (v == NULL || v->is_array ||
+      (v->initial != NULL && !promela_fold_as_spin(v->initial, &value)))
     return 0;
   return positive_length(value);
 }

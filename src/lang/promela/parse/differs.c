@@ -55,14 +55,17 @@ void promela_note_expr(struct promela_parser *p, const struct promela_expr *e) {
 }
 
 /* Spin initialises the globals type by type, in this order. */
-static bool reads_later_type(const struct promela_expr *e, enum promela_base base) {
+static bool has_later_type(const struct promela_expr *e, const void *base) {
   static const uint8_t rank[] = {
       [PROMELA_UNSIGNED] = 0, [PROMELA_BIT] = 1,  [PROMELA_BYTE] = 2,
       [PROMELA_PID] = 2,      [PROMELA_CHAN] = 3, [PROMELA_MTYPE] = 4,
       [PROMELA_SHORT] = 5,    [PROMELA_INT] = 6,  [PROMELA_STRUCT] = 7};
-  return e != NULL && ((e->kind == PROMELA_VARIABLE && rank[e->type.base] > rank[base]) ||
-                       reads_later_type(e->a, base) || reads_later_type(e->b, base) ||
-                       reads_later_type(e->c, base));
+  return e->kind == PROMELA_VARIABLE &&
+         rank[e->type.base] > rank[*(const enum promela_base *)base];
+}
+
+static bool reads_later_type(const struct promela_expr *e, enum promela_base base) {
+  return promela_find(e, has_later_type, &base) != NULL;
 }
 
 void promela_note_initial(struct promela_parser *p, const struct promela_variable *v) {
@@ -78,10 +81,7 @@ void promela_note_initial(struct promela_parser *p, const struct promela_variabl
 /* ---- receives that change their own operands ---- */
 
 static bool mentions(const struct promela_expr *e, const struct promela_variable *v) {
-  if (e == NULL)
-    return false;
-  return (e->kind == PROMELA_VARIABLE && e->variable == v) || mentions(e->a, v) ||
-         mentions(e->b, v) || mentions(e->c, v);
+  return promela_find(e, promela_is_use_of, v) != NULL;
 }
 
 /* Whether the variable occurs in the receive's channel expression or in an eval(). */
@@ -104,13 +104,14 @@ static bool is_in_target_index(const struct promela_stmt *stmt,
   return false;
 }
 
+static bool shows_transfer(const struct promela_expr *e, const void *channel) {
+  return e->kind == PROMELA_LAST ||
+         ((e->kind == PROMELA_LEN || e->kind == PROMELA_POLL) && e->a->variable == channel);
+}
+
 /* Whether it reads _last or the contents of that channel. */
 static bool sees_transfer(const struct promela_expr *e, const struct promela_expr *channel) {
-  return e != NULL && (e->kind == PROMELA_LAST ||
-                       ((e->kind == PROMELA_LEN || e->kind == PROMELA_POLL) &&
-                        e->a->variable == channel->variable) ||
-                       sees_transfer(e->a, channel) || sees_transfer(e->b, channel) ||
-                       sees_transfer(e->c, channel));
+  return promela_find(e, shows_transfer, channel->variable) != NULL;
 }
 
 static void note_receive(struct promela_parser *p, const struct promela_stmt *stmt) {

@@ -2,8 +2,22 @@
 #include "lang/promela/parse/evaluate.h"
 
 /* `misfit` may be NULL. As in ir_fold_noting(), a negation never counts as one. */
+static bool evaluate(const struct promela_expr *, int32_t pid, int32_t *value,
+                     struct span *misfit);
+
+static bool evaluate_shared(struct promela_shared *s, int32_t pid, int32_t *value) {
+  if (!s->evaluated.is_valid || s->evaluated.pid != pid)
+    s->evaluated.is_known = evaluate(s->value, pid, &s->evaluated.value, NULL);
+  s->evaluated.is_valid = true;
+  s->evaluated.pid = pid;
+  *value = s->evaluated.value;
+  return s->evaluated.is_known;
+}
+
 static bool evaluate(const struct promela_expr *e, int32_t pid, int32_t *value,
                      struct span *misfit) {
+  if (e->shared != NULL)
+    return evaluate_shared(e->shared, pid, value);
   const enum ir_expr_kind op = e->kind == PROMELA_IMPLIES ? IR_IMPLY : promela_operator(e);
   int32_t a, b = 0;
   if (e->kind == PROMELA_CONST || e->kind == PROMELA_PID_VALUE) {

@@ -187,11 +187,22 @@ static struct promela_expr *new_binary(struct promela_parser *p, const struct bi
   return promela_check_height(p, e) ? e : NULL;
 }
 
-/* True if the left operand of &&, || or -> is a constant that decides the result. */
-static bool is_decisive(enum promela_expr_kind kind, const struct promela_expr *left) {
+/* A recursion may also end by a later operand, as in `up[i] && k > 0 && …`. */
+bool promela_is_always(const struct promela_parser *p, const struct promela_expr *e,
+                       bool truth) {
   int32_t value;
+  if (promela_fold(e, &value))
+    return (value != 0) == truth;
+  return p->let != NULL && p->let->is_recursive && e->shared == NULL &&
+         e->kind == (truth ? PROMELA_OR : PROMELA_AND) &&
+         (promela_is_always(p, e->b, truth) || promela_is_always(p, e->a, truth));
+}
+
+/* True if the left operand of &&, || or -> decides the result. */
+static bool is_decisive(const struct promela_parser *p, enum promela_expr_kind kind,
+                        const struct promela_expr *left) {
   return (kind == PROMELA_AND || kind == PROMELA_OR || kind == PROMELA_IMPLIES) &&
-         promela_evaluate(left, PROMELA_NO_PID, &value) && (value != 0) == (kind == PROMELA_OR);
+         promela_is_always(p, left, kind == PROMELA_OR);
 }
 
 static struct promela_expr *parse_unary(struct promela_parser *);
@@ -212,17 +223,22 @@ static struct promela_expr *parse_binary(struct promela_parser *p, int precedenc
     for (uint32_t i = 0; i < n; i++)
       promela_advance(p);
     /* Under a binder, an operand that is never evaluated is not unrolled. */
-    const bool is_skipped = p->form.text != NULL && is_decisive(op.kind, left);
-    if (is_skipped)
-      promela_begin_dry(p);
-    struct promela_expr *right = parse_binary(p, op.precedence + 1);
-    if (is_skipped)
-      promela_end_dry(p);
-    if (is_skipped && right != NULL)
-      right = promela_number(p, 0, promela_position_of(right));
+    struct promela_expr *right = p->form.text != NULL && is_decisive(p, op.kind, left)
+                                     ? promela_skip_operand(p, op.precedence + 1)
+                                     : parse_binary(p, op.precedence + 1);
     left = right == NULL ? NULL : new_binary(p, &op, left, right);
   }
   return NULL;
+}
+
+struct promela_expr *promela_skip_operand(struct promela_parser *p, int precedence) {
+  if (!promela_nest(p))
+    return NULL;
+  promela_begin_dry(p);
+  const struct promela_expr *e = parse_binary(p, precedence);
+  promela_end_dry(p);
+  p->depth--;
+  return e == NULL ? NULL : promela_number(p, 0, promela_position_of(e));
 }
 
 struct promela_expr *promela_parse_condition(struct promela_parser *p) {
@@ -377,19 +393,19 @@ static struct promela_expr *parse_unary(struct promela_parser *p) {
 
 /* ---- constants ---- */
 
-/* Evaluates arithmetic and bit operations on constants. False for anything else, and for a
- * model error. */
-bool promela_fold(const struct promela_expr *e, int32_t *value) {
-  const enum ir_expr_kind op = promela_operator(e);
-  int32_t a, b = 0;
-  if (e->kind == PROMELA_CONST) {
-    *value = e->value;
-    return true;
-  }
-  if (e->form != NULL)
-    return promela_evaluate(e, PROMELA_NO_PID, value);
-  return ir_is_operator(op) && !ir_operator_is(op, IR_BOOLEAN) && promela_fold(e->a, &a) &&
-         (e->b == NULL || promela_fold(e->b, &b)) && ir_fold(op, a, b, value);
+static bool is_arithmetic(const struct promela_expr *e) {
+  return e == NULL || e->form != NULL ||
+         (e->kind != PROMELA_COND && !ir_operator_is(promela_operator(e), IR_BOOLEAN) &&
+          is_arithmetic(e->a) && is_arithmetic(e->b));
+}
+
+bool promela_fold_as_spin(const struct promela_expr *e, int32_t *value) {
+  return promela_fold(e, value) && is_arithmetic(e);
+}
+
+bool promela_is_constant(const struct promela_parser *p, const struct promela_expr *e,
+                         int32_t *value) {
+  return p->model->is_plain ? promela_fold_as_spin(e, value) : promela_fold(e, value);
 }
 
 /* constant: an expression of numbers | one scalar with a constant initial value */
@@ -399,12 +415,12 @@ bool promela_parse_const(struct promela_parser *p, const char *what, int32_t *va
   *is_name = false;
   if (e == NULL)
     return false;
-  if (promela_fold(e, value))
+  if (promela_is_constant(p, e, value))
     return promela_evaluate_noting(e, value, &p->model->misfit);
   if (e->kind == PROMELA_VARIABLE && e->a == NULL && !e->variable->is_array) {
     *is_name = true;
     *value = 0;
-    if (e->variable->initial == NULL || promela_fold(e->variable->initial, value))
+    if (e->variable->initial == NULL || promela_is_constant(p, e->variable->initial, value))
       return true;
   }
   promela_error(p, promela_position_of(e), "%s must be a constant", what);

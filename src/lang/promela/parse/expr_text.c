@@ -76,6 +76,10 @@ static void put_expr(struct writer *w, const struct promela_expr *e) {
   const struct promela_form *form = e->form;
   while (form != NULL && form->kind == IR_COPY)
     form = form->inner;
+  if (form == NULL && e->kind == PROMELA_MESSAGE) {
+    put(w, e->text != NULL ? e->text : "…");
+    return;
+  }
   if (form != NULL || (e->is_unrolled && w->n > MAX_UNROLLED)) {
     put(w, form != NULL ? form->text : "…");
     return;

@@ -68,8 +68,8 @@ static const char *values_of(struct promela_parser *p, const struct promela_boun
                       outer == NULL ? "" : ", ", bound->name->text, (int)bound->number);
 }
 
-const struct ir_fairness *promela_parse_option_mark(struct promela_parser *p,
-                                                    const struct ir_fairness *earlier) {
+struct ir_fairness *promela_parse_option_mark(struct promela_parser *p,
+                                              const struct ir_fairness *earlier) {
   const enum promela_process_kind kind = p->proctype->kind;
   if (earlier != NULL) {
     if (promela_error(p, p->token.position, "an option has at most one mark of fairness"))

@@ -55,11 +55,14 @@ static void insert(struct promela_parser *p, struct promela_sequence *sequence, 
 
 /* ---- joining a condition to a first step ---- */
 
+static bool reads_state(const struct promela_expr *e, const void *unused) {
+  (void)unused;
+  return e->kind != PROMELA_CONST && e->kind != PROMELA_PID_VALUE &&
+         e->kind != PROMELA_IMPLIES && !ir_is_operator(promela_operator(e));
+}
+
 static bool reads_only_pid(const struct promela_expr *e) {
-  if (e == NULL || e->kind == PROMELA_CONST || e->kind == PROMELA_PID_VALUE)
-    return true;
-  return (ir_is_operator(promela_operator(e)) || e->kind == PROMELA_IMPLIES) &&
-         reads_only_pid(e->a) && reads_only_pid(e->b) && reads_only_pid(e->c);
+  return promela_find(e, reads_state, NULL) == NULL;
 }
 
 static struct promela_expr *both(struct promela_parser *p, struct promela_expr *a,
@@ -291,12 +294,19 @@ static bool parse_members(struct promela_parser *p, const struct promela_copy *c
 static bool parse_rest(struct promela_parser *p, const struct promela_copy *copy,
                        struct family family) {
   if (promela_at_marked_option(p)) {
-    family.fairness = promela_parse_option_mark(p, family.fairness);
-    return family.fairness != NULL ? parse_rest(p, copy, family) : promela_stop(p);
+    const uint32_t first = family.options->n;
+    struct ir_fairness *mark = promela_parse_option_mark(p, family.fairness);
+    family.fairness = mark;
+    if (mark == NULL || !parse_rest(p, copy, family))
+      return mark == NULL && promela_stop(p);
+    if (family.options->n == first + 1)
+      mark->action = promela_action_of(family.options->at[first], false);
+    return true;
   }
   if (promela_at_binder(p, "any")) {
     if (p->d_step == NULL)
-      return promela_unroll(p, &(struct promela_binder){"any", true, parse_members, &family});
+      return promela_unroll(
+          p, &(struct promela_binder){"any", true, parse_members, &family, NULL});
     if (promela_error(p, p->token.position,
                       "in a d_step, 'any' would always take its first value"))
       promela_hint(p, "put 'any' in front of the d_step, or write atomic instead");
@@ -475,12 +485,13 @@ bool promela_parse_each(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->is_generated = true;
   stmt->body = ARENA_NEW(p->tree, struct promela_sequence);
   stmt->body->span = stmt->span;
-  if (!promela_unroll(p, &(struct promela_binder){"each", true, parse_round, &rounds}))
+  if (!promela_unroll(p, &(struct promela_binder){"each", true, parse_round, &rounds, NULL}))
     return false;
   if (rounds.is_at_guard && mark_first_rounds(&rounds, &may_be_empty)) {
     stmt->may_lack_copy = may_be_empty && lacks_round(p, &rounds);
     promela_rewind(p, &start);
-    return promela_unroll(p, &(struct promela_binder){"each", true, parse_round, &tails}) &&
+    return promela_unroll(p,
+                          &(struct promela_binder){"each", true, parse_round, &tails, NULL}) &&
            (add_per_instance(p, stmt->body, &rounds, &tails, may_be_empty) || promela_stop(p));
   }
   for (uint32_t i = 0; i < rounds.n; i++)

@@ -6,12 +6,20 @@
  * A definition keeps its tokens. A call reads them again, with each parameter bound to the tree
  * of its argument, since a range may depend on it. The definition itself is read once without
  * values, as a formula, which allows the most.
+ *
+ * An argument is a shared value (ast_expr.h), and so is the result, which later calls with the
+ * same arguments reuse. An operand that a constant rules out is not unrolled, and that is how a
+ * recursion ends.
  */
 #include "lang/promela/parse/parser.h"
 
 #include "lang/promela/parse/expr_text.h"
 
+#include "base/hash_chain.h"
+
 #include <string.h>
+
+enum { MAX_RECURSION = 100 }; /* calls within each other */
 
 /* Parses the body at the current token. Its parameters are given the names of the `let`. */
 static struct promela_expr *parse_body(struct promela_parser *p, const struct promela_let *let,
@@ -93,12 +101,13 @@ void promela_parse_let(struct promela_parser *p) {
   }
   struct promela_let *let = ARENA_NEW(p->tree, struct promela_let);
   *let = (struct promela_let){.name = name->text, .span = position.span};
+  name->let = let;
   if (!parse_parameters(p, let) || !check_body(p, let)) {
+    name->let = NULL;
     promela_stop(p);
     return;
   }
   let->is_checked = true;
-  name->let = let;
   *ARENA_PUSH(p->tree, &p->model->lets) = let;
 }
 
@@ -142,11 +151,11 @@ static bool add_argument(struct promela_parser *p, struct call *call, uint32_t i
   struct promela_expr *e = parse_argument(p);
   if (e == NULL || i >= call->let->parameters.n)
     return e != NULL;
-  e = folded(p, e);
+  e = promela_share(p, folded(p, e));
   call->parameter[i] =
       (struct promela_bound){.has_value = true,
                              .argument = e,
-                             .n_tokens = e->kind == PROMELA_CONST ? 0 : p->n_read - n_read};
+                             .n_tokens = promela_is_temporal(e) ? p->n_read - n_read : 0};
   if (p->n_dry == 0 && strlen(call->text) < PROMELA_TEXT_WIDTH)
     call->text = arena_printf(p->tree, "%s%s%s", call->text, i == 0 ? "(" : ", ",
                               promela_expr_text(p->tree, e));
@@ -189,7 +198,8 @@ static struct promela_expr *read_body(struct promela_parser *p, const struct cal
   p->in_sequence = in_sequence;
   if (p->panic) {
     promela_finish_notes(p);
-    diag_add(p->diag, DIAG_NOTE, call->position.span, "in '%s', used here", call->let->name);
+    if (p->let != call->let)
+      diag_add(p->diag, DIAG_NOTE, call->position.span, "in '%s', used here", call->let->name);
     promela_stop(p);
     return NULL;
   }
@@ -198,20 +208,103 @@ static struct promela_expr *read_body(struct promela_parser *p, const struct cal
   return e;
 }
 
+/* ---- equal calls ---- */
+
+struct promela_result {
+  const struct promela_let *let;
+  const struct promela_bound *parameter;
+  const struct promela_expr *value; /* NULL while the body is being read */
+};
+
+/* Arguments with the same identity and `value` have the same value. */
+static const void *identity_of(const struct promela_expr *e) {
+  static const char number, pid;
+  while (e->shared != NULL && e->shared->value->shared != NULL)
+    e = e->shared->value;
+  if (e->kind == PROMELA_CONST)
+    return e->symbol != NULL ? (const void *)e->symbol : &number;
+  if (e->kind == PROMELA_PID_VALUE)
+    return &pid;
+  if (e->kind == PROMELA_VARIABLE && e->a == NULL)
+    return e->variable;
+  return e->shared != NULL ? (const void *)e->shared : e;
+}
+
+static uint64_t hash_call(const struct call *call) {
+  uint64_t hash = hash_chain(0, (uintptr_t)call->let);
+  for (uint32_t i = 0; i < call->let->parameters.n; i++) {
+    const struct promela_expr *e = call->parameter[i].argument;
+    hash = hash_chain(hash_chain(hash, (uintptr_t)identity_of(e)), (uint32_t)e->value);
+  }
+  return hash;
+}
+
+static bool is_same_call(const struct promela_result *earlier, const struct call *call) {
+  bool is_same = earlier->let == call->let;
+  for (uint32_t i = 0; is_same && i < call->let->parameters.n; i++) {
+    const struct promela_expr *a = earlier->parameter[i].argument,
+                              *b = call->parameter[i].argument;
+    is_same = identity_of(a) == identity_of(b) && a->value == b->value;
+  }
+  return is_same;
+}
+
+static struct promela_expr *refuse_recursion(struct promela_parser *p, const struct call *call,
+                                             bool is_endless) {
+  if (promela_error(p, call->position,
+                    is_endless ? "the recursion of '%s' does not end"
+                               : "the recursion of '%s' does not end, or is too deep",
+                    call->let->name))
+    promela_hint(p,
+                 "constants must end it within %d calls, as k does in: let f(x, k) = k > 0 && "
+                 "f(next[x], k - 1)",
+                 MAX_RECURSION);
+  promela_stop(p);
+  return NULL;
+}
+
+/* A use of the call's result. One that is temporal cannot be shared, and is read again. */
+static struct promela_expr *result_of(struct promela_parser *p, const struct call *call) {
+  const uint64_t hash = hash_call(call);
+  uint32_t i = p->results.n;
+  for (struct hash_probe at = hash_table_probe(&p->results.index, hash); hash_table_next(&at);)
+    i = is_same_call(&p->results.at[at.number], call) ? at.number : i;
+  if (i == p->results.n) {
+    hash_table_add(p->tree, &p->results.index, hash, i);
+    *ARENA_PUSH(p->tree, &p->results) =
+        (struct promela_result){call->let, call->parameter, NULL};
+  } else if (p->results.at[i].value == NULL) {
+    return refuse_recursion(p, call, true);
+  } else if (!promela_is_temporal(p->results.at[i].value)) {
+    return promela_copy_expr(p, p->results.at[i].value);
+  }
+  if (p->let == call->let &&
+      (p->let_depth > MAX_RECURSION || p->depth > PROMELA_MAX_DEPTH - 20))
+    return refuse_recursion(p, call, false);
+  struct promela_expr *e = read_body(p, call);
+  if (e == NULL)
+    return NULL;
+  p->results.at[i].value = promela_share(p, folded(p, e));
+  return promela_copy_expr(p, p->results.at[i].value);
+}
+
 struct promela_expr *promela_parse_let_call(struct promela_parser *p, struct promela_let *let) {
   struct call call = {let, p->token.position,
                       ARENA_ARRAY(p->tree, let->parameters.n + 1, struct promela_bound),
                       let->name};
   const bool is_outermost = promela_begin_form(p);
   struct promela_expr *e = NULL;
+  let->is_recursive |= p->let == let;
   promela_advance(p);
+  promela_begin_value(p);
   if (parse_arguments(p, &call))
-    e = p->n_dry > 0 ? promela_unknown(p, call.position, let->name) : read_body(p, &call);
+    e = p->n_dry > 0 ? promela_unknown(p, call.position, let->name) : result_of(p, &call);
+  promela_end_value(p);
   promela_end_form(p, is_outermost);
   if (e == NULL || p->n_dry > 0)
     return e;
   *(promela_in_claim(p) || p->in_assertion ? &let->is_in_property : &let->is_in_process) = true;
-  e = promela_with_form(p, folded(p, e), IR_LET, call.text);
+  e = promela_with_form(p, e, IR_LET, call.text);
   e->span = promela_span_from(p, call.position);
   e->call = call.position.call;
   e->is_bound = p->bound != NULL && let->parameters.n > 0;

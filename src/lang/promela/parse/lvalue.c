@@ -88,7 +88,8 @@ static bool parse_index(struct promela_parser *p, struct promela_expr *e, bool w
     if (!promela_parse_indices(p, e))
       return false;
     const bool takes_zero = variable->type.base != PROMELA_CHAN || p->model->is_tolerant;
-    if (!variable->is_array && !(takes_zero && promela_fold(e->a, &value) && value == 0))
+    if (!variable->is_array &&
+        !(takes_zero && promela_is_constant(p, e->a, &value) && value == 0))
       return refuse_index(p, e);
     const bool is_row = whole && p->allows_row && !promela_at(p, PROMELA_T_DOT) &&
                         1 + e->arguments.n < variable->n_dimensions;
@@ -173,21 +174,6 @@ static struct promela_expr *parse_variable(struct promela_parser *p, bool whole)
   return parse_path(p, e, begin, whole);
 }
 
-/* A remote reference is resolved later, and so must its copy be. */
-static struct promela_expr *copy_of(struct promela_parser *p, const struct promela_expr *e) {
-  struct promela_expr *copy = ARENA_NEW(p->tree, struct promela_expr);
-  const bool is_remote = e->kind == PROMELA_REMOTE_LABEL || e->kind == PROMELA_REMOTE_VAR;
-  *copy = *e;
-  for (uint32_t i = p->fixups.n; is_remote && i-- > 0;)
-    if (p->fixups.at[i].expr == e) {
-      struct promela_fixup fixup = p->fixups.at[i];
-      fixup.expr = copy;
-      *ARENA_PUSH(p->arena, &p->fixups) = fixup;
-      break;
-    }
-  return copy;
-}
-
 struct promela_expr *promela_unknown(struct promela_parser *p, struct promela_position position,
                                      const char *name) {
   struct promela_expr *e = promela_new_expr(p, PROMELA_VARIABLE, position);
@@ -206,8 +192,8 @@ static struct promela_expr *take_bound(struct promela_parser *p, struct promela_
   bound->is_wanted = true;
   if (!bound->has_value) {
     e = promela_unknown(p, position, bound->name->text);
-  } else if (bound->is_parameter) {
-    e = copy_of(p, bound->argument);
+  } else if (bound->argument != NULL) {
+    e = promela_copy_expr(p, bound->argument);
     e->span = position.span;
     e->parenthesised = true;
     p->n_read += bound->n_tokens;

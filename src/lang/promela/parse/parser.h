@@ -45,8 +45,9 @@ struct promela_let {
   const char *name;
   struct span span;
   struct promela_tokens parameters, body;
-  uint32_t first_token, end_token;    /* of the body, as in struct promela_stmt */
-  bool is_checked;                    /* its definition has been read */
+  uint32_t first_token, end_token; /* of the body, as in struct promela_stmt */
+  bool is_checked;                 /* its definition has been read */
+  bool is_recursive;
   bool is_in_process, is_in_property; /* where it is called */
 };
 
@@ -66,8 +67,10 @@ struct promela_bound {
   bool is_parameter, is_of_statement;
   bool is_wanted; /* the next statement is to show its value */
   int32_t number;
-  const struct promela_expr *argument; /* of a parameter */
-  uint32_t n_tokens;                   /* those of the argument, which each use counts again */
+  const struct promela_expr *argument; /* of a parameter, or the field of a message; or NULL */
+  uint32_t
+      n_tokens; /* those of an argument that cannot be shared, which each use counts again */
+  const char *shown; /* replaces "name = number" in reports; or NULL */
 };
 
 /* An interned name with all of its current meanings. */
@@ -194,6 +197,12 @@ struct promela_parser {
   } binder_names;                /* only with an observer */
   const struct promela_let *let; /* the innermost one whose body is being read, or NULL */
   uint32_t let_depth;
+  uint32_t n_open;         /* the quantifiers and calls of `let` around the current token */
+  struct promela_results { /* the calls within the outermost of them */
+    struct promela_result *at;
+    uint32_t n, capacity;
+    struct hash_table index;
+  } results;
   struct pair_map copied_calls; /* finds the first of the calls at one place in `first_calls` */
   struct {
     const struct ts_call **at;
@@ -220,6 +229,7 @@ struct promela_parser {
   bool in_formula, in_assertion;
   bool is_of_state; /* the text is a condition on one state, though it may be read as a formula
                      */
+  bool is_of_step;  /* but `old` may refer to the state before it */
   bool has_old_scopes;                 /* spin -O: a local is also known after its block */
   bool is_command_line;                /* the text is a command-line condition */
   const struct promela_tokens *c_text; /* collected while embedded C is read; else NULL */
@@ -411,7 +421,21 @@ struct promela_expr *promela_new_expr(struct promela_parser *, enum promela_expr
 struct promela_expr *promela_parse_priority(struct promela_parser *);
 struct promela_expr *promela_number(struct promela_parser *, int32_t, struct promela_position);
 /* Evaluates a constant expression. Returns false if it cannot be evaluated. */
-bool promela_fold(const struct promela_expr *, int32_t *value);
+static inline bool promela_fold(const struct promela_expr *e, int32_t *value) {
+  return promela_evaluate(e, PROMELA_NO_PID, value);
+}
+/* Likewise, but Spin takes only arithmetic and bit operations for a constant. That decides its
+ * steps for a `select`. */
+bool promela_fold_as_spin(const struct promela_expr *, int32_t *value);
+/* One of these two, for a place that needs a constant. */
+bool promela_is_constant(const struct promela_parser *, const struct promela_expr *,
+                         int32_t *value);
+/* True if constants alone show that the operand has this truth value, wherever it is defined.
+ */
+bool promela_is_always(const struct promela_parser *, const struct promela_expr *, bool truth);
+/* Reads an operand that is never evaluated, without unrolling it, and returns 0 in its place.
+ */
+struct promela_expr *promela_skip_operand(struct promela_parser *, int precedence);
 /* An operator that unrolling adds, with the span of its last operand. `b` may be NULL. */
 struct promela_expr *promela_joint(struct promela_parser *, enum promela_expr_kind,
                                    struct promela_expr *a, struct promela_expr *b);
@@ -437,6 +461,13 @@ struct promela_bound *promela_find_bound(struct promela_parser *);
 /* Says that the expression, which must not be shared, stands for a form. Returns it. */
 struct promela_expr *promela_with_form(struct promela_parser *, struct promela_expr *,
                                        enum ir_form_kind, const char *text);
+/* A shallow copy of an expression. */
+struct promela_expr *promela_copy_expr(struct promela_parser *, const struct promela_expr *);
+/* A copy whose own copies are uses of one shared value, if it can be one. */
+struct promela_expr *promela_share(struct promela_parser *, const struct promela_expr *);
+/* Around a quantifier or the call of a `let`. Calls are shared within the outermost one. */
+void promela_begin_value(struct promela_parser *);
+void promela_end_value(struct promela_parser *);
 /* Around a dry pass, whose placeholders must draw no remarks. Passes nest. */
 void promela_begin_dry(struct promela_parser *);
 void promela_end_dry(struct promela_parser *);
@@ -468,6 +499,10 @@ struct promela_binder {
   /* Parses what follows the binder. Returns false after an error. */
   bool (*parse_body)(struct promela_parser *, const struct promela_copy *, void *context);
   void *context;
+  /* NULL unless it may range over messages. It joins the copies from number `first` on into
+   * one, and returns the number of copies. With a capacity, they are those of all its
+   * positions. */
+  uint32_t (*join)(struct promela_parser *, void *context, uint32_t first, uint32_t capacity);
 };
 
 /* Parses the word at the current token, its binder, and the body for each choice of values. An
@@ -500,8 +535,8 @@ bool promela_at_marked_option(struct promela_parser *);
 /* Both return NULL after an error. `earlier` is the mark that the option has so far, or NULL.
  */
 struct ir_fairness *promela_parse_fairness(struct promela_parser *);
-const struct ir_fairness *promela_parse_option_mark(struct promela_parser *,
-                                                    const struct ir_fairness *earlier);
+struct ir_fairness *promela_parse_option_mark(struct promela_parser *,
+                                              const struct ir_fairness *earlier);
 
 /* ---- steps.c ---- */
 
@@ -559,6 +594,9 @@ static inline void promela_note_use(const struct promela_parser *p, struct span 
 }
 /* Completes a statement's span and texts. */
 void promela_end_stmt(struct promela_parser *, struct promela_stmt *);
+/* The action (struct ts_call) that is all of the sequence, or NULL. If that is the body of an
+ * atomic sequence or d_step, any call becomes one. */
+const char *promela_action_of(const struct promela_sequence *, bool is_atomic);
 /* Parses a call of an inline and returns its body as a BLOCK, or NULL after an error. */
 struct promela_stmt *promela_parse_call(struct promela_parser *, struct promela_inline *,
                                         struct promela_expr *target);

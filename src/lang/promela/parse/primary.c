@@ -292,13 +292,22 @@ static struct promela_expr *parse_name(struct promela_parser *p) {
   return e;
 }
 
+/* The value of a conditional expression for one outcome of its condition. In a recursive `let`,
+ * one that is never chosen is not unrolled. */
+static struct promela_expr *parse_choice(struct promela_parser *p,
+                                         const struct promela_expr *condition, bool outcome) {
+  return p->let != NULL && p->let->is_recursive && promela_is_always(p, condition, !outcome)
+             ? promela_skip_operand(p, 1)
+             : promela_parse_expr(p);
+}
+
 /* Parses `: expr )`, the rest of the conditional expression `(a -> b : expr)`. */
 static struct promela_expr *parse_conditional(struct promela_parser *p,
                                               struct promela_position begin,
                                               struct promela_expr *a, struct promela_expr *b) {
   if (b == NULL || !promela_expect(p, PROMELA_T_COLON, "between the values of '->'"))
     return NULL;
-  struct promela_expr *c = promela_parse_expr(p);
+  struct promela_expr *c = parse_choice(p, a, false);
   if (c == NULL || !promela_expect(p, PROMELA_T_RPAREN, "after the values of '->'"))
     return NULL;
   struct promela_expr *e = promela_new_expr(p, PROMELA_COND, begin);
@@ -329,7 +338,7 @@ static struct promela_expr *parse_parentheses(struct promela_parser *p) {
   if (a == NULL)
     return NULL;
   if (!p->in_formula && promela_take(p, PROMELA_T_ARROW))
-    return parse_conditional(p, begin, a, promela_parse_expr(p));
+    return parse_conditional(p, begin, a, parse_choice(p, a, true));
   if (is_implication(a) && !is_implication(a->a) && !is_implication(a->b) &&
       promela_at(p, PROMELA_T_COLON))
     return parse_conditional(p, begin, a->a, a->b);

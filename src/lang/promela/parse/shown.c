@@ -210,6 +210,39 @@ static const struct ts_call *first_copy(struct promela_parser *p, struct span pl
   return p->first_calls.at[pair_map_find(&p->copied_calls, where, outer)];
 }
 
+/* An argument with a name of `any` or `each` is written again, with the value in its place. */
+static const char *valued_argument(struct promela_parser *p,
+                                   const struct promela_tokens *argument, const char *shown) {
+  struct promela_tokens tokens = {0};
+  bool has_value = false;
+  for (uint32_t i = 0; i < argument->n; i++) {
+    struct promela_token t = argument->at[i];
+    const struct promela_bound *b = p->bound;
+    while (b != NULL && !(promela_token_is(&t, b->name->text) &&
+                          promela_is_within(t.position.call, b->call)))
+      b = b->previous;
+    if (b != NULL && b->has_value && (i == 0 || argument->at[i - 1].kind != PROMELA_T_DOT)) {
+      t.text = arena_printf(p->tree, "%d", (int)b->number);
+      t.length = (uint32_t)strlen(t.text);
+      has_value = true;
+    }
+    *ARENA_PUSH(p->tree, &tokens) = t;
+  }
+  return has_value ? promela_join(p->tree, tokens.at, tokens.n, false) : shown;
+}
+
+static const char *valued_text(struct promela_parser *p, const struct promela_call *call,
+                               const struct promela_tokens *arguments, uint32_t n,
+                               const struct ts_call *shown) {
+  const char *list = "";
+  if (p->bound == NULL)
+    return shown->text;
+  for (uint32_t i = 0; i < n; i++)
+    list = one_line(p, arena_printf(p->tree, "%s%s%s", list, i > 0 ? ", " : "",
+                                    valued_argument(p, &arguments[i], shown->argument[i])));
+  return arena_printf(p->model->arena, "%s(%s)", call->name, list);
+}
+
 /* The log ends with the arguments and the commas between them. */
 void promela_note_arguments(struct promela_parser *p, struct promela_call *call,
                             const struct promela_tokens *parameters,
@@ -231,6 +264,7 @@ void promela_note_arguments(struct promela_parser *p, struct promela_call *call,
         p, arena_printf(p->tree, "%s%s%s", i > 0 ? ", " : "", shown->argument[i], list));
   }
   shown->text = arena_printf(arena, "%s(%s)", call->name, list);
+  call->valued = valued_text(p, call, arguments, parameters->n, shown);
   shown->first = first_copy(p, call->span, shown);
   call->shown = shown;
 }

@@ -255,6 +255,28 @@ static bool read_arguments(struct promela_parser *p, struct promela_tokens *list
   }
 }
 
+/* True if each way through the sequence is a single step. */
+static bool is_one_step(const struct promela_sequence *sequence) {
+  const struct promela_stmt *stmt = sequence->n == 1 ? sequence->at[0] : NULL;
+  if (stmt == NULL || stmt->kind == PROMELA_BLOCK)
+    return stmt != NULL && is_one_step(stmt->body);
+  for (uint32_t i = 0; i < stmt->options.n; i++)
+    if (stmt->kind != PROMELA_IF || !is_one_step(stmt->options.at[i]))
+      return false;
+  return stmt->kind == PROMELA_ATOMIC || stmt->kind == PROMELA_D_STEP || stmt->body == NULL;
+}
+
+const char *promela_action_of(const struct promela_sequence *sequence, bool is_atomic) {
+  const struct promela_stmt *stmt = sequence->n == 1 ? sequence->at[0] : NULL;
+  if (stmt != NULL && stmt->inlined != NULL && is_atomic)
+    stmt->inlined->shown->action = stmt->inlined->valued;
+  if (stmt == NULL || stmt->inlined != NULL)
+    return stmt == NULL ? NULL : stmt->inlined->shown->action;
+  const bool is_group = stmt->kind == PROMELA_ATOMIC || stmt->kind == PROMELA_D_STEP ||
+                        stmt->kind == PROMELA_BLOCK;
+  return is_group ? promela_action_of(stmt->body, is_atomic) : NULL;
+}
+
 /* `target` is what `return` assigns to, or NULL. */
 struct promela_stmt *promela_parse_call(struct promela_parser *p, struct promela_inline *in,
                                         struct promela_expr *target) {
@@ -289,6 +311,8 @@ struct promela_stmt *promela_parse_call(struct promela_parser *p, struct promela
     return NULL;
   stmt->body = p->grammar->block(p, "at the beginning of the inline's body");
   p->depth--;
+  if (stmt->body != NULL && is_one_step(stmt->body))
+    stmt->inlined->shown->action = stmt->inlined->valued;
   return stmt->body == NULL ? NULL : stmt;
 }
 

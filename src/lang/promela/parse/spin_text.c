@@ -97,6 +97,11 @@ static void put_remote(struct writer *w, const struct promela_expr *e) {
 
 static void put_expr(struct writer *w, const struct promela_expr *e) {
   const char *pattern = patterns[e->kind].simulator;
+  if (e->kind == PROMELA_MESSAGE || e->kind == PROMELA_OVER ||
+      (e->shared != NULL && e->shared->size > IR_VAST)) {
+    put(w, "...");
+    return;
+  }
   if (w->is_verifier && patterns[e->kind].verifier != NULL)
     pattern = patterns[e->kind].verifier;
   switch (e->kind) {

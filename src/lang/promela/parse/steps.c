@@ -29,7 +29,7 @@ static const char *word_of(enum promela_expr_kind kind) {
 static bool check_place(struct promela_parser *p, const char *word) {
   if (!promela_allow_form(p, arena_printf(p->arena, "'%s'", word)))
     return false;
-  if (p->in_formula && !p->is_of_state)
+  if (p->in_formula && (!p->is_of_state || p->is_of_step))
     return true;
   if (promela_error(p, p->token.position, "'%s' can only be used in a formula [] (p)", word))
     promela_hint(p, p->is_command_line
@@ -82,16 +82,12 @@ struct promela_expr *promela_parse_step_word(struct promela_parser *p) {
 
 typedef bool expr_test(const struct promela_expr *);
 
-/* The first node of the tree that passes the test, or NULL. */
+static bool passes(const struct promela_expr *e, const void *test) {
+  return (*(expr_test *const *)test)(e);
+}
+
 static const struct promela_expr *find(const struct promela_expr *e, expr_test *test) {
-  if (e == NULL || test(e))
-    return e;
-  const struct promela_expr *found = find(e->a, test);
-  found = found != NULL ? found : find(e->b, test);
-  found = found != NULL ? found : find(e->c, test);
-  for (uint32_t i = 0; i < e->arguments.n && found == NULL; i++)
-    found = find(e->arguments.at[i], test);
-  return found;
+  return promela_find(e, passes, &test);
 }
 
 static bool is_step_word(const struct promela_expr *e) {
@@ -143,7 +139,7 @@ bool promela_check_steps(struct promela_parser *p, const struct promela_expr *fo
   const struct promela_expr *word = find(formula, is_step_word), *e;
   if (word == NULL)
     return true;
-  if ((e = find_misshapen(formula)) != NULL)
+  if (!p->is_of_step && (e = find_misshapen(formula)) != NULL)
     return refuse(p, e,
                   arena_printf(p->arena,
                                "a formula with '%s' must be [] (p), without further temporal "

@@ -207,8 +207,8 @@ static bool promela_parse_select(struct promela_parser *p, struct promela_stmt *
   if (!parse_head(p, stmt))
     return false;
   promela_end_stmt(p, stmt);
-  const bool is_constant =
-      p->n_dry == 0 && promela_fold(stmt->a, &low) && promela_fold(stmt->b, &high);
+  const bool is_constant = p->n_dry == 0 && promela_fold_as_spin(stmt->a, &low) &&
+                           promela_fold_as_spin(stmt->b, &high);
   if (is_constant && low > high) {
     promela_error(p, promela_position_of(stmt->a), "there is no value from %d to %d", low,
                   high);
@@ -334,6 +334,8 @@ static bool parse_atomic(struct promela_parser *p, struct promela_stmt *stmt) {
   stmt->code = "atomic";
   promela_advance(p);
   stmt->body = promela_parse_block(p, "after 'atomic'");
+  if (stmt->body != NULL)
+    promela_action_of(stmt->body, true);
   return stmt->body != NULL;
 }
 
@@ -352,6 +354,8 @@ static bool parse_d_step(struct promela_parser *p, struct promela_stmt *stmt) {
   }
   promela_advance(p);
   stmt->body = promela_parse_block(p, "after 'd_step'");
+  if (stmt->body != NULL)
+    promela_action_of(stmt->body, true);
   p->d_step = outer;
   p->loop = loop;
   return stmt->body != NULL;

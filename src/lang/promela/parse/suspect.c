@@ -101,7 +101,8 @@ static const struct promela_variable *variable_of(const struct promela_expr *e) 
 }
 
 static bool differs_by_copy(const struct promela_expr *e) {
-  return e != NULL && (e->is_bound || differs_by_copy(e->a) || differs_by_copy(e->b));
+  return e != NULL &&
+         (e->is_bound || e->shared != NULL || differs_by_copy(e->a) || differs_by_copy(e->b));
 }
 
 static bool is_in_property(const struct promela_parser *p) {

@@ -158,6 +158,7 @@ struct promela_channel *promela_parse_channel(struct promela_parser *p) {
   }
   channel->capacity = (uint32_t)capacity;
   p->model->has_long_channel |= capacity > UINT8_MAX;
+  p->model->max_capacity = MAX_OF(p->model->max_capacity, channel->capacity);
   channel->is_unordered = promela_at_word(p, "unordered");
   if (channel->is_unordered && !parse_unordered(p, channel))
     return NULL;

@@ -422,8 +422,12 @@ static uint32_t lower(struct emit *e, const struct emit_context *in, const struc
                       bool bare) {
   size_t start = e->expr.length, statements = e->out->length;
   uint32_t height;
-  if (!ir_is_operator(x->kind)) {
-    height = ir_is_special(x->kind) ? e->special(e, in, x) : lower_leaf(e, in, x);
+  if (x->kind == IR_OVER)
+    return lower(e, in, x->a, bare);
+  if (ir_is_special(x->kind) || x->kind == IR_SHARED) {
+    height = e->special(e, in, x);
+  } else if (!ir_is_operator(x->kind)) {
+    height = lower_leaf(e, in, x);
   } else {
     put(e, bare ? "" : "(");
     height = lower_operator(e, in, x);

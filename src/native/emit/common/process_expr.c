@@ -188,6 +188,46 @@ static void length(struct emit *e, const struct emit_context *in, const struct i
   text_puts(&e->expr, result);
 }
 
+/* Appends an IR_MESSAGE for one kind of channel. Unused cells are zero. */
+static void message_in(struct emit *e, const struct emit_context *in,
+                       const struct ir_message *m, const struct emit_chan_ref *ref) {
+  const struct ir_channel *c = ref->channel;
+  char text[160], position[16];
+  snprintf(position, sizeof position, "%u", m->position);
+  if (m->position >= c->capacity || (m->field != TS_NONE && m->field >= c->n_fields))
+    text_puts(&e->expr, "0");
+  else if (m->field == TS_NONE)
+    text_printf(&e->expr, "(%s > %s)", emit_chan_count(text, sizeof text, ref, in->now),
+                position);
+  else
+    text_printf(&e->expr, "((int32_t)%s)",
+                emit_chan_cell(text, sizeof text, ref, in->now, m->field, position));
+}
+
+static void message(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
+  struct emit_chan_ref ref;
+  char kind[24], head[80];
+  emit_exclusive(e, in, x->a);
+  ref.channel = emit_constant_channel(e, x->a, &ref);
+  if (ref.channel != NULL) {
+    message_in(e, in, x->message, &ref);
+    return;
+  }
+  const bool several = emit_search_channel(e, in, x->a, &ref, kind);
+  const uint32_t result = e->temps++;
+  emit_line(e, "int32_t t%u = 0;", result);
+  for (uint32_t k = 0; k < e->kinds->n; k++) {
+    const size_t from = e->expr.length;
+    const int n = several ? snprintf(head, sizeof head, "if (%s == %u) ", kind, k) : 0;
+    snprintf(head + n, sizeof head - (size_t)n, "t%u = ", result);
+    ref.channel = e->kinds->at[k];
+    message_in(e, in, x->message, &ref);
+    emit_statement(e, head, from, ";");
+  }
+  emit_end_search(e, &ref, kind);
+  text_printf(&e->expr, "t%u", result);
+}
+
 /* Polling a rendezvous channel (`keep`: the message would stay) is a model error. Merely
  * testing whether an operation on it is executable is not. */
 static void poll_rendezvous(struct emit *e, const struct emit_context *in,
@@ -290,6 +330,19 @@ static uint32_t old_value(struct emit *e, const struct emit_context *in,
   return 1;
 }
 
+static uint32_t predefined(struct emit *e, const struct emit_context *in,
+                           const struct ir_expr *x) {
+  if (x->kind == IR_SELF)
+    text_printf(&e->expr, "((int32_t)%s)", in->self);
+  else if (x->kind == IR_LIVE)
+    text_printf(&e->expr, "((int32_t)LIVE(%s))", in->now);
+  else if (x->kind == IR_LAST)
+    text_printf(&e->expr, "%s[%u]", in->now, e->model->last_offset);
+  else
+    text_puts(&e->expr, x->kind == IR_ELSE ? "(!tried)" : "((int32_t)run->timeout)");
+  return x->kind != IR_SELF;
+}
+
 uint32_t emit_special(struct emit *e, const struct emit_context *in, const struct ir_expr *x) {
   switch (x->kind) {
   case IR_CHECKED:
@@ -300,14 +353,11 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
     emit_operand(e, in, x->a);
     return 1;
   case IR_SELF:
-    text_printf(&e->expr, "((int32_t)%s)", in->self);
-    return 0;
   case IR_LIVE:
-    text_printf(&e->expr, "((int32_t)LIVE(%s))", in->now);
-    return 1;
   case IR_LAST:
-    text_printf(&e->expr, "%s[%u]", in->now, e->model->last_offset);
-    return 1;
+  case IR_ELSE:
+  case IR_TIMEOUT:
+    return predefined(e, in, x);
   case IR_FOREIGN:
   case IR_NUMBER:
     return foreign(e, in, x);
@@ -335,11 +385,11 @@ uint32_t emit_special(struct emit *e, const struct emit_context *in, const struc
   case IR_POLL:
     poll(e, in, x->operation);
     return 4;
-  case IR_ELSE:
-    text_puts(&e->expr, "(!tried)");
-    return 1;
-  case IR_TIMEOUT:
-    text_puts(&e->expr, "((int32_t)run->timeout)");
+  case IR_MESSAGE:
+    message(e, in, x);
+    return 3;
+  case IR_SHARED:
+    emit_shared(e, in, x);
     return 1;
   case IR_C_EXPR:
     return c_expr(e, in, x);

@@ -90,7 +90,7 @@ static bool is_complex(const struct ir_expr *x, const void *context) {
   case IR_FREE_SPACE:
     return false;
   default:
-    return !ir_is_operator(x->kind);
+    return !ir_is_operator(x->kind) || x->kind == IR_SHARED;
   }
 }
 

@@ -33,7 +33,7 @@ static bool is_same_value(const struct ir_expr *a, const struct ir_expr *b) {
     return a == b;
   if (a->kind == IR_ELEMENT)
     return a->variable == b->variable && is_same_value(a->a, b->a);
-  if (!ir_is_operator(a->kind) || a->kind == IR_COND)
+  if (!ir_is_operator(a->kind) || a->kind == IR_COND || ir_is_vast(a))
     return ir_same_sum(a, b);
   return is_same_value(a->a, b->a) && is_same_value(a->b, b->b);
 }
