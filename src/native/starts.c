@@ -117,9 +117,8 @@ static uint32_t location_slot(const struct setup *s) {
          setup->active[0]->frame_slot;
 }
 
-/* The slot's value is 0 once the process has ended. */
 static uint32_t location_in(const struct setup *s, const uint8_t *state) {
-  return (uint32_t)value_at(s, state, location_slot(s)) - 1;
+  return (uint32_t)value_at(s, state, location_slot(s));
 }
 
 /* The first statement at a location. */

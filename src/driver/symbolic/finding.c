@@ -88,6 +88,7 @@ void finding_make_result(struct job_sets *sets, struct symbolic_report *report,
     (void)search_briefly(sets->session, NULL, 1, sets->plan->loaded->arena, r);
   if (!copy_statements(r, report))
     limit = SEARCH_MEMORY;
+  r->doubt = TS_DOUBT_NONE; /* the engine has had all initial states */
   r->error = (struct search_error){.index = TS_NONE, .trail.initial = TS_NONE};
   r->has_failed_event = false;
   r->store = store_kinds[0];

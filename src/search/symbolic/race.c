@@ -103,7 +103,8 @@ static enum dd_status prepare(struct racer *x) {
   stepper_encode(ts->stepper, row, initial);
   struct supports supports = {.stepper = ts->stepper,
                               .initial = initial,
-                              .is_chosen = find_chosen(ts, initial, x->arena)};
+                              .is_chosen = find_chosen(ts, initial, x->arena),
+                              .ts = ts->shape->starts != NULL ? ts : NULL};
   racer_unlock(x);
   supports_find(&supports, NULL, &x->stop, x->arena);
   if (racer_lock(x, DD_FINE) != DD_FINE)

@@ -11,6 +11,7 @@
 #include "base/pair_map.h"
 #include "base/system/sort.h"
 #include "ts/sets.h"
+#include "ts/starts.h"
 
 #include <math.h>
 #include <string.h>
@@ -74,6 +75,29 @@ static void visit(struct sampler *sampler, enum stepper_end end) {
     add_support(w, sampler->process, sampler->action, n);
 }
 
+static const int32_t *draw_start(const struct ts *ts, uint64_t seed, uint8_t *row,
+                                 int32_t *cells) {
+  const uint32_t which = (uint32_t)(bits_next_random(&seed) % ts->shape->n_initial);
+  ts_code(ts)->initial(ts, which, memset(row, 0, ts_stride(ts->shape)));
+  stepper_encode(ts->stepper, row, cells);
+  return cells;
+}
+
+/* The set of initial states is small in its own order. A layer with several nodes depends on
+ * the cells above, so it should stay near the previous one. */
+static void add_start_order(struct finder *w) {
+  const struct ts_shape *shape = w->supports->ts->shape;
+  const uint32_t *slot = shape->start_slot, *first = shape->starts->first_node;
+  for (uint32_t i = 1; slot != NULL && i < shape->starts->n_cells; i++) {
+    if (first[i + 1] - first[i] == 1 || slot[i - 1] == TS_NONE || slot[i] == TS_NONE)
+      continue;
+    uint32_t *cell = ARENA_ARRAY(w->arena, 2, uint32_t);
+    cell[0] = MIN_OF(slot[i - 1], slot[i]);
+    cell[1] = MAX_OF(slot[i - 1], slot[i]);
+    *ARENA_PUSH(w->arena, w->supports) = (struct support){cell, 2, 0, WEIGHT / 4};
+  }
+}
+
 static void walk(struct finder *w, struct state_view *view, const atomic_bool *stop) {
   const struct supports *s = w->supports;
   struct sampler *sampler = &w->sampler;
@@ -82,9 +106,12 @@ static void walk(struct finder *w, struct state_view *view, const atomic_bool *s
                               .visit = visit,
                               .until = MAX_WORK};
   sampler_open(sampler, s->is_variable, w->arena);
+  uint8_t *row = s->ts == NULL ? NULL : arena_alloc(w->arena, ts_stride(s->ts->shape) + 8u);
+  int32_t *cells = ARENA_ARRAY(w->arena, stepper_cells(s->stepper), int32_t);
   for (uint32_t k = 0; sampler->work < MIN_WORK + 4 * w->last_news && sampler_goes_on(sampler);
        k++)
-    sampler_walk(sampler, s->initial, sampler_length(k));
+    sampler_walk(sampler, s->ts == NULL ? s->initial : draw_start(s->ts, k, row, cells),
+                 sampler_length(k));
 }
 
 /* An action that reads a group of slots, as under priorities, says nothing about the order. */
@@ -163,5 +190,7 @@ uint64_t supports_find(struct supports *s, struct state_view *view, const atomic
   omit_absent(&w);
   for (uint32_t i = 0; i < w.action_of.n; i++)
     s->at[i].weight = (int64_t)ceil(WEIGHT / sqrt(w.n_supports[w.action_of.at[i]]));
+  if (s->ts != NULL)
+    add_start_order(&w);
   return w.sampler.work / SAMPLER_WORK_RATIO;
 }

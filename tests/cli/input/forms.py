@@ -316,7 +316,7 @@ active proctype P() { x != 2 -> done = 1 }""")
 
 
 def check_errors_of_initially(t):
-    for start, says in [("select (x : 0 .. 2); x > 0", "'initially' blocks"), ("x = 1 / x", "division by zero"),
+    for start, says in [("select (x : 0 .. 2); x > 2", "'initially' blocks"), ("x = 1 / x", "division by zero"),
                         ("select (x : 0 .. 2); assert(x < 2)", "an assertion fails"), ("do :: x++ od", "never ends")]:
         t.file("m.pml", f"byte x; initially {{ {start} }}\nactive proctype P() {{ x++ }}")
         for way in [[], *WAYS]:

@@ -46,7 +46,17 @@ def dimensions(n):
 
 def outcomes(n):
     choice = f"if :: select (x : 0 .. 1023); select (y : 0 .. 1023) :: {n} > 1048576 -> x = -1 fi"
-    return body("assert(x < 1024 && y < 1024)", f"short x, y; initially {{ {choice} }}")
+    return body("short own = x; assert(own < 1024 && y < 1024)", f"short x, y; initially {{ {choice} }}")
+
+
+def recursive_calls(n):
+    return body(f"assert(!down({n}))", "let down(k) = k > 1 && down(k - 1);")
+
+
+def shared_values(n):
+    """The quantifier is one too."""
+    total = f"sum (i : 2 .. {n}) {{ twice(g + g + g + g + g + g + g + g + i) }}"
+    return body(f"g = 1; assert({total} > 0)", "byte g; let twice(x) = x + x;")
 
 
 def active_processes(n):

@@ -62,6 +62,8 @@ LIMITS = [
     Limit("tokens after", m.inline_tokens, 1 << 21, 2, "inlines expand to more than 2097152", True),
     Limit("dimensions of an array", m.dimensions, 16, 2, "at most 16 dimensions"),
     Limit("outcomes of `initially`", m.outcomes, 1 << 20, 2, "more than 1,048,576 outcomes", True),
+    Limit("calls of a `let` within each other", m.recursive_calls, 100, 2, "recursion of 'down'"),
+    Limit("shared calls and arguments", m.shared_values, 1 << 14, 2, "shares more than 16384", True),
     Limit("tokens moved", m.moved_tokens, 1 << 22, 2, "more than 4194304 tokens", True),
     Limit("variables and array elements", m.delayed_elements, 256, 2, "more than 256 variables"),
     Limit("variables and array elements", m.delayed_elements_with_views, 48, 2, "more than 48 variables"),

@@ -425,9 +425,10 @@ static struct term variable_term(struct expand_writer *w, const struct promela_e
     return some_value(w, e);
   case PROMELA_OVER:
   case PROMELA_MESSAGE:
-    expand_refuse(w, e->span,
-                  "a binder over messages, since Spin's expressions cannot read them",
-                  "test for single messages by c?\?[…], or count them in a variable");
+    if (diag_errors(w->diag) == 0)
+      expand_refuse(w, e->span,
+                    "a binder over messages, since Spin's expressions cannot read them",
+                    "test for single messages by c?\?[…], or count them in a variable");
     return primary("0");
   case PROMELA_IMPLIES:
     return binary(w, IR_OR, negation(w, e->a), term_of(w, e->b, use == GUARD ? GUARD : TRUTH),

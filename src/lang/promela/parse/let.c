@@ -279,7 +279,7 @@ static struct promela_expr *result_of(struct promela_parser *p, const struct cal
     return promela_copy_expr(p, p->results.at[i].value);
   }
   if (p->let == call->let &&
-      (p->let_depth > MAX_RECURSION || p->depth > PROMELA_MAX_DEPTH - 20))
+      (p->let_depth >= MAX_RECURSION || p->depth > PROMELA_MAX_DEPTH - 20))
     return refuse_recursion(p, call, false);
   struct promela_expr *e = read_body(p, call);
   if (e == NULL)

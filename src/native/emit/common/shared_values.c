@@ -11,6 +11,10 @@
 
 #include <assert.h>
 
+enum {
+  MAX_INLINED = 32
+}; /* the values of a scope; with more, inlining slows the compiler down */
+
 /* The variables that a function may take from the code around its scope. */
 enum input { STATE, NOW, BEFORE, RUN, TS, LENGTH, SELF, FRAME, INPUTS };
 static const struct {
@@ -25,6 +29,7 @@ struct emit_scope {
   uint32_t id, n;
   const struct ir_expr **value; /* by number; NULL if folding has removed all its uses */
   bool *may_fail;               /* by number */
+  bool *is_old;                 /* by number: it is below an IR_OLD */
   bool needs[INPUTS];
 };
 
@@ -36,13 +41,16 @@ static void print_inputs(struct text *t, const char *separator) {
 }
 
 static void print_value(struct emit *e, struct emit_scope *scope, uint32_t i) {
-  struct emit_context in = emit_context("now", "now");
+  const char *now = scope->is_old[i] ? EMIT_OLD : "now";
+  struct emit_context in = emit_context(now, now);
   const size_t from = e->expr.length;
   in.scope = scope;
+  in.is_old = scope->is_old[i];
   emit_escape(&in, 0, "return m->fault = ", ", 0;");
   e->depth = e->temps = 0;
   e->escaped = false;
-  emit_line(e, "\nstatic OPTIONAL int32_t value_%u_%u(struct scope *m) {", scope->id, i);
+  emit_line(e, "\nstatic %sOPTIONAL int32_t value_%u_%u(struct scope *m) {",
+            scope->n > MAX_INLINED ? "NOINLINE " : "", scope->id, i);
   e->depth = 1;
   emit_line(e, "if (m->is_known[%u]) return m->value[%u];", i, i);
   emit_line(e, "m->is_known[%u] = 1;", i);
@@ -80,7 +88,14 @@ static void print_entry(struct emit *e, const struct emit_scope *scope) {
               scope->id, scope->n - 1);
 }
 
+static void mark_old(void *scope, struct ir_expr *x) {
+  if (x->kind == IR_SHARED)
+    ((struct emit_scope *)scope)->is_old[x->shared->number] = true;
+}
+
 static void list_value(void *scope, struct ir_expr *x) {
+  if (x->kind == IR_OLD)
+    ir_visit_expr(x->a, &(struct ir_visitor){mark_old, scope});
   if (x->kind == IR_SHARED)
     ((struct emit_scope *)scope)->value[x->shared->number] = x->a;
 }
@@ -119,7 +134,8 @@ static const struct emit_scope *scope_of(struct emit *e, const struct ir_expr *x
   *scope = (struct emit_scope){.id = id,
                                .n = n,
                                .value = ARENA_ARRAY(e->arena, n, const struct ir_expr *),
-                               .may_fail = ARENA_ARRAY(e->arena, n, bool)};
+                               .may_fail = ARENA_ARRAY(e->arena, n, bool),
+                               .is_old = ARENA_ARRAY(e->arena, n, bool)};
   *ARENA_PUSH(e->arena, &e->scopes) = scope;
   ir_visit_expr(x, &(struct ir_visitor){list_value, scope});
   print_scope(e, scope);
