@@ -31,6 +31,35 @@ struct finder {
 
 /* ---- the reached states ---- */
 
+static bool is_test(const struct supports *s, uint32_t action) {
+  const struct ts_rows *writes = &s->stepper->shape->writes;
+  for (uint32_t i = writes->start[action]; i < writes->start[action + 1]; i++)
+    if (writes->item[i] >= s->stepper->shape->n_slots || s->is_variable[writes->item[i]])
+      return false;
+  return true;
+}
+
+/* The operands of a condition are steps of their own, so each is tied to the next in the text.
+ */
+static void link_tests(struct finder *f) {
+  struct supports *s = &f->supports;
+  const struct ts_shape *shape = s->stepper->shape;
+  const uint32_t n = ts_notes(shape)->n_statements;
+  struct support *test = ARENA_ARRAY(f->arena, n + 1, struct support);
+  for (const struct support *e = s->at; e < s->at + s->n; e++)
+    if (e->n > 0 && is_test(s, e->process))
+      test[MIN_OF(shape->action[e->process].mover->statement, n)] = *e;
+  for (uint32_t i = 0, last = TS_NONE; i < n; i++) {
+    if (test[i].n > 0 && last != TS_NONE && last != test[i].cell[0]) {
+      uint32_t *cell = ARENA_ARRAY(f->arena, 2, uint32_t);
+      cell[0] = MIN_OF(last, test[i].cell[0]);
+      cell[1] = MAX_OF(last, test[i].cell[0]);
+      *ARENA_PUSH(f->arena, s) = (struct support){cell, 2, 0, test[i].weight};
+    }
+    last = test[i].n > 0 ? test[i].cell[0] : last;
+  }
+}
+
 /* Every step uses the location, so that says nothing about the order. Random walks would seldom
  * pass the conditions, so the supports are the static ones. */
 static const uint32_t *choose_order(struct finder *f, uint32_t *n_levels) {
@@ -42,12 +71,13 @@ static const uint32_t *choose_order(struct finder *f, uint32_t *n_levels) {
     for (uint32_t i = 0; i < e->n; i++)
       if (s->is_variable[e->cell[i]])
         e->cell[n++] = e->cell[i];
-    *e = (struct support){e->cell, n, 0, e->weight};
+    e->n = n;
   }
+  link_tests(f);
   uint32_t n = 0;
   for (uint32_t i = 0; i < s->n; i++)
     if (s->at[i].n > 1)
-      s->at[n++] = s->at[i];
+      s->at[n++] = (struct support){s->at[i].cell, s->at[i].n, 0, s->at[i].weight};
   s->n = n;
   const uint32_t *others =
       order_make(&(struct orders){.supports = s, .stop = &f->stop, .arena = f->arena},

@@ -137,7 +137,7 @@ def check_an_invariant_is_tested_for_being_inductive(t):
     t.error("graph", "m.pml", says="'initially' has more than 1,048,576 outcomes")
     t.file("m.pml", TOKEN % ("one", "seen[3] && seen[17] && seen[18] && i == 9"))
     assert "after 1 step" in output(t, "check", "m.pml", "--trail", "t.trail", status=1)
-    assert "Pass(9)" in output(t, "trail", "m.pml", "t.trail", status=1)
+    assert "Pass(9)" in output(t, "trail", "m.pml", "t.trail")
 
 
 def check_a_sample_of_the_initial_states_proves_nothing(t):
@@ -161,7 +161,7 @@ def check_actions_have_names(t):
     run = output(t, "check", "m.pml", "--invariant", "stock[0] < 4", status=1)
     assert "Restock(0)" in run and "Twice()" not in run
     t.run("check", "m.pml", "--ltl", "[] (stock[1] >= old(stock[1]))", "--trail", "t.trail", status=1)
-    table = output(t, "trail", "m.pml", "t.trail", "--table", "stock[1] - old(stock[1])", status=1)
+    table = output(t, "trail", "m.pml", "t.trail", "--table", "stock[1] - old(stock[1])")
     assert re.search(r"Restock\(1\) +\*?1\n.*Sell\(1\) +\*?-1\n", table), table
     cycle = output(t, "check", "m.pml", "--ltl", "<> (stock[0] == 9)", status=1)
     assert "weak: shop in Restock" in cycle and "fair Restock(1) of shop[0]" in cycle, cycle
