@@ -108,7 +108,7 @@ inline mark(row) { each (i : 0 .. 1) { m[row][i] = 1 + row } }
 active proctype P() { each (i : 0 .. 1) { mark(i) }; assert(m[0][1] == 1 && m[1][0] == 2) }"""))
     for text, says in [("byte i; init { each (i : 0 .. 1) { skip } }", "'i' is already a variable"),
                        ("let f = i; init { each (i : 0 .. 1) { f } }", "'i'"),
-                       ("let f(x) = f(x); init { skip }", "'f'")]:
+                       ("let f(x) = f(x); init { f(0) }", "'f'")]:
         t.error("check", t.file("m.pml", text), says=says)
 
 

@@ -69,8 +69,9 @@ def check_a_violated_label_gives_its_name_as_the_reason(t):
 
 
 def check_a_failure_of_initially_violates_no_formula(t):
-    model = "byte n; initially { select (n : 0 .. 2); %s } init { skip } ltl low { [] (n != 1) }"
-    for rest, says in [("n != 1", "blocks"), ("assert(n != 1)", "assertion"),
+    model = ("byte n; chan c = [1] of { bit }; initially { select (n : 0 .. 2); %s } init { skip } "
+             "ltl low { [] (n != 1) }")
+    for rest, says in [("if :: n == 1 -> c?_ :: else fi", "blocks"), ("assert(n != 1)", "assertion"),
                        ("do :: n != 1 -> break :: else od", "ends"),
                        ("do :: n == 1 -> if :: skip :: skip fi :: else -> break od", "ends")]:
         t.file("m.pml", model % rest)

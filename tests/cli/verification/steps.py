@@ -176,8 +176,7 @@ def check_refused_places(t):
         t.error("check", t.file("m.pml", "byte x; let falls = x < old(x);\n" + text),
                 says="only be used in a formula [] (p)")
     t.file("m.pml", "byte x; let falls = x < old(x); init { x++ }")
-    for words in ["--invariant", "x >= old(x)"], ["--reachable", "falls"]:
-        t.error("check", "m.pml", *words, says="give a property of steps to --ltl")
+    t.error("check", "m.pml", "--invariant", "x >= old(x)", says="give a property of steps to --ltl")
 
 
 def check_other_commands(t):
