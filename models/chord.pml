@@ -100,8 +100,8 @@ let ring(n) = up[n] && reaches(n, n);
 
 let follows(a, b) = up[b] && forall (k : Node where up[k]) { !between(a, k, b) };
 let ideal = forall (n : Node where up[n]) { follows(n, succ[n][0]) && succ[n][1] == succ[succ[n][0]][0] && pred[succ[n][0]] == n };
+let have_successors = forall (n : Node where up[n]) { live(best(n)) };
 
-ltl has_successor { [] forall (n : Node where up[n]) { live(best(n)) } }
-ltl one_ring { [] forall (a : Node where ring(a)) { forall (b : Node where ring(b)) { reaches(a, b) } } }
-ltl in_order { [] forall (a : Node where ring(a)) { forall (b : Node where ring(b)) { !between(a, b, best(a)) } } }
+ltl one_ring { [] (have_successors && forall (a : Node where ring(a)) { forall (b : Node where ring(b)) { reaches(a, b) } }) }
+ltl in_order { [] forall (a : Node where up[a]) { forall (b : Node where up[b] && between(a, b, best(a))) { !(ring(a) && ring(b)) } } }
 ltl heals { <> calm -> <> [] ideal }
