@@ -6,7 +6,7 @@
  *   -D SYNC   a notice takes effect at once, which leaves far fewer states
  *
  * cairn test: -D SYNC --expect verified
- * cairn test: -D SYNC -D BUG --expect violated
+ * cairn test: -D SYNC -D BUG -D N=3 --expect violated
  */
 #ifndef N
 #define N 4
