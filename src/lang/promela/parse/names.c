@@ -258,12 +258,6 @@ static void hint_for_unknown(struct promela_parser *p, const struct promela_name
     promela_hint(p, "%s", promela_foreign_hint("function"));
 }
 
-bool promela_is_within(const struct promela_call *at, const struct promela_call *call) {
-  while (at != NULL && at != call)
-    at = at->outer;
-  return at == call;
-}
-
 const struct promela_binding *promela_binding_at(const struct promela_name *name,
                                                  const struct promela_call *call) {
   for (const struct promela_binding *b = name->binding; b != NULL; b = b->shadowed)

@@ -328,6 +328,8 @@ bool promela_nest(struct promela_parser *);
 struct span promela_span_from(const struct promela_parser *, struct promela_position begin);
 /* The text of the logged tokens from index `begin` on. */
 const char *promela_logged_text(const struct promela_parser *, uint32_t begin);
+/* Whether text in the call `at` (NULL: in no inline) lies within `call`. */
+bool promela_is_within(const struct promela_call *at, const struct promela_call *call);
 /* Records the texts of a call's arguments, for display. */
 void promela_note_arguments(struct promela_parser *, struct promela_call *,
                             const struct promela_tokens *parameters,
@@ -369,8 +371,6 @@ struct promela_name *promela_new_name(struct promela_parser *, const char *what,
 const char *promela_other_meaning(const struct promela_name *);
 /* True for _pid and the other names that cannot be declared. */
 bool promela_is_predefined(const char *name);
-/* Whether text in the call `at` (NULL: in no inline) lies within `call`. */
-bool promela_is_within(const struct promela_call *at, const struct promela_call *call);
 /* The variable of that name, or NULL after an error. An undeclared name is reported once; later
  * uses get its placeholder and enter panic mode silently. */
 struct promela_variable *promela_find_variable(struct promela_parser *, struct promela_name *,

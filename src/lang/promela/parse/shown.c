@@ -210,6 +210,12 @@ static const struct ts_call *first_copy(struct promela_parser *p, struct span pl
   return p->first_calls.at[pair_map_find(&p->copied_calls, where, outer)];
 }
 
+bool promela_is_within(const struct promela_call *at, const struct promela_call *call) {
+  while (at != NULL && at != call)
+    at = at->outer;
+  return at == call;
+}
+
 /* An argument with a name of `any` or `each` is written again, with the value in its place. */
 static const char *valued_argument(struct promela_parser *p,
                                    const struct promela_tokens *argument, const char *shown) {
