@@ -69,5 +69,7 @@ const struct claim *joint_claim(const struct ir_model *m, uint32_t first) {
   for (; first + n < m->claims.n && is_copy_like(&copy[n], copy); n++)
     if (!may_join(&copy[n], copy))
       return NULL;
-  return n < 2 || (uint64_t)n * m->starts.n > IR_MAX_STARTS ? NULL : join(m->arena, copy, n);
+  const bool has_few_starts =
+      m->starts.set == NULL && (uint64_t)n * m->starts.n <= STARTS_MAX_LISTED;
+  return n >= 2 && has_few_starts ? join(m->arena, copy, n) : NULL;
 }

@@ -366,13 +366,6 @@ static void add_channel_cells(struct network *n, uint32_t index) {
   n->terms.cell[c->count].channel = index;
 }
 
-/* obstacle.c reads expressions as trees. */
-static void check_size(void *network, struct ir_expr *e) {
-  enum { MAX_NODES = 1 << 18 };
-  if (e->kind == IR_SHARED && e->shared->size > MAX_NODES)
-    network_refuse(network, "a definition is too large to analyse", e->span);
-}
-
 static void add_set_values(struct network *n, uint32_t cell, struct cell *own) {
   const struct ts_starts *set = n->model->starts.set;
   for (uint32_t k = 0; k < set->n_cells; k++)
@@ -447,7 +440,6 @@ void network_find_cells(struct network *n) {
   for (uint32_t i = 0; i < n->n_channels; i++)
     add_channel_cells(n, i);
   add_starts(n);
-  ir_visit_model(m, &(struct ir_visitor){check_size, n});
   for (uint32_t i = 0; i < m->changes.n; i++)
     for (uint32_t k = n->shape->changes.start[i]; k < n->shape->changes.start[i + 1]; k++)
       pin(&n->terms.cell[n->shape->changes.item[k]]);

@@ -213,7 +213,8 @@ static bool is_variable(const struct ir_expr *e) {
 
 /* True if the value of an expression may be an id, or is computed from one. */
 static bool has_id(const struct reading *r, const struct ir_expr *e) {
-  if (e == NULL || ir_is_comparison(e->kind) || e->kind == IR_AND || e->kind == IR_OR)
+  if (e == NULL || ir_is_vast(e) || ir_is_comparison(e->kind) || e->kind == IR_AND ||
+      e->kind == IR_OR)
     return false;
   if (is_variable(e))
     return r->is_id[e->variable->variable];
@@ -296,7 +297,7 @@ static bool differ(const struct ir_expr *a, const struct ir_expr *b) {
 /* Marks what meets a constant in `a` that is another one in its copy `b`. */
 static void compare_copies(struct reading *r, const struct ir_expr *a,
                            const struct ir_expr *b) {
-  if (a == NULL || b == NULL || a->kind != b->kind)
+  if (a == NULL || b == NULL || a->kind != b->kind || ir_is_vast(a))
     return;
   if (a->kind == IR_ELEMENT && differ(a->a, b->a))
     mark(r, r->is_by_id, a);
