@@ -5,8 +5,7 @@ The models have nested and recursive `let`, `min` and `max`, binders over messag
 expression is a pair of its text and a Python function of a state and the bound names. An argument is a function too,
 so it fails only if it is used. Each process has one location, so a state is just the globals.
 
-Every second model treats its process ids alike, and Cairn must find nine in ten of those symmetries. Its search
-for them is incomplete, with or without these forms.
+Every second model treats its process ids alike, and Cairn must find that symmetry.
 """
 import argparse
 import itertools
@@ -167,7 +166,9 @@ class Generator:
     def action(self, number):
         """The text of an inline, and the function that gives the successors by process `pid`."""
         kind = ["a", "send", "receive", "x", "f"][number]
-        guard = self.expr(2, ["_pid"]) if self.r.random() < 0.6 else constant(1)
+        # If no id can be sent, the receiver's id 0 alone equals what the field holds, which is not symmetric.
+        is_guarded = self.r.random() < 0.6 and not (self.is_symmetric and kind == "send")
+        guard = self.expr(2, ["_pid"]) if is_guarded else constant(1)
         value, sent = self.expr(2, ["_pid"]), self.r.choice(list(KINDS))
         text = {"a": f"{guard.text} -> a[_pid] = {value.text} % 2", "f": f"{guard.text} -> f[_pid] = !f[_pid]",
                 "x": f"{guard.text} -> x = 1 - x % 2; x = {value.text} % 3",
@@ -269,7 +270,8 @@ def compare(cairn, path, seed, tally):
     if g.is_symmetric:
         status, result = check(cairn, path, holds + ["--reduce", "symmetry"])
         assert status == 0, f"with symmetry: {result['error']}"
-        tally["symmetric" if result["symmetry"]["applied"] else "missed symmetries"] += 1
+        assert result["symmetry"]["applied"], f"no symmetry: {result['symmetry']['obstacle']}"
+        tally["symmetric"] += 1
 
 
 def main():
@@ -291,7 +293,7 @@ def main():
                 print(f"seed {seed}: {error}", flush=True)
                 n_failed += 1
     print(f"{n_failed} failed;", ", ".join(f"{n} {what}" for what, n in sorted(tally.items())))
-    return int(n_failed > 0 or tally["verified"] == 0 or 9 * tally["missed symmetries"] > tally["symmetric"])
+    return int(n_failed > 0 or tally["verified"] == 0)
 
 
 if __name__ == "__main__":
