@@ -170,10 +170,15 @@ static uint32_t follow(struct setup *s, uint32_t length) {
   return END_NODE;
 }
 
-static void expand(struct setup *s, struct row row) {
+static bool has_too_many(const struct setup *s, uint32_t most) {
+  return s->outcomes.n > most || s->states.n > STATES_PER_OUTCOME * most;
+}
+
+/* An atomic sequence can give one state any number of events, so this may stop early. */
+static void expand(struct setup *s, struct row row, uint32_t most) {
   ts_copy(s->ts->shape, s->parent, row.at, row.length);
   struct ts_events e = ts_events_of(s->ts, s->parent, row.length, &s->batch);
-  while (ts_events_next(&e)) {
+  while (!has_too_many(s, most) && ts_events_next(&e)) {
     load(s, e.edge->kind == TS_FINE ? (struct row){e.row, e.edge->length} : row);
     if (e.edge->kind != TS_FINE) {
       fail_with(s, row.length, e.edge->fault);
@@ -253,8 +258,8 @@ static enum starts_listing search(struct setup *s, uint32_t most, struct row fro
     fail_with(s, length, fault); /* in the initial value of a local */
   for (uint32_t i = 0; i < s->states.n && s->model->starts.fault == NULL; i++) {
     arena_poll(s->arena);
-    expand(s, s->states.at[i]);
-    if (s->outcomes.n > most || s->states.n > STATES_PER_OUTCOME * most)
+    expand(s, s->states.at[i], most);
+    if (has_too_many(s, most))
       return STARTS_TOO_MANY;
     if (s->n_steps > MAX_OF(STEPS_PER_OUTCOME * most, MIN_STEPS))
       return STARTS_TOO_LONG;
@@ -398,21 +403,32 @@ enum starts_listing starts_list(struct setup *setup, uint32_t most, const uint8_
 
 /* ---- the outcomes as a set ---- */
 
-/* True unless the locations can be removed one by one, each when no edge leads to it. */
-static bool has_loop(struct arena *arena, const struct ir_process *p) {
+/* False if a run can surely end or block from every location: because it can after each edge,
+ * or after one that is always executable, as in the loop of a `select`. */
+static bool may_be_endless(struct arena *arena, const struct ir_process *p) {
   const struct ir_edge **edge = ir_edges_in_order(arena, p);
   const uint32_t *first = ir_edges_first(arena, p);
-  uint32_t *n_into = ARENA_ARRAY(arena, p->n_locations, uint32_t);
-  uint32_t *queue = ARENA_ARRAY(arena, p->n_locations, uint32_t), n = 0;
-  for (uint32_t k = 0; k < p->n_edges; k++)
-    n_into[edge[k]->to] += !(edge[k]->flags & IR_ENDS);
-  for (uint32_t i = 0; i < p->n_locations; i++)
-    if (n_into[i] == 0)
-      queue[n++] = i;
-  for (uint32_t i = 0; i < n; i++)
-    for (uint32_t k = first[queue[i]]; k < first[queue[i] + 1]; k++)
-      if (!(edge[k]->flags & IR_ENDS) && --n_into[edge[k]->to] == 0)
-        queue[n++] = edge[k]->to;
+  bool *can_end = ARENA_ARRAY(arena, p->n_locations, bool);
+  uint32_t n = 0;
+  for (uint32_t before = TS_NONE; n != before;) {
+    before = n;
+    arena_poll(arena);
+    for (uint32_t i = p->n_locations; i-- > 0;) {
+      bool after_each = true, after_one = false,
+           is_free = !(p->location[i].flags & IR_IN_DSTEP);
+      for (uint32_t k = first[i]; k < first[i + 1]; k++) {
+        const struct ir_edge *e = edge[k];
+        const bool ends = (e->flags & IR_ENDS) || can_end[e->to];
+        after_each &= ends;
+        after_one |= ends && e->guard == NULL && e->operation == NULL;
+        is_free &= e->escape == 0;
+      }
+      if (!can_end[i] && (after_each || (after_one && is_free))) {
+        can_end[i] = true;
+        n++;
+      }
+    }
+  }
   return n < p->n_locations;
 }
 
@@ -429,7 +445,7 @@ struct starts_problem starts_problem_of(struct setup *s) {
   for (uint32_t i = 0; i < p->n_locations; i++)
     is_stuck[i] = setup->n_channels > 0 && uses_channel(p, i, false);
   return (struct starts_problem){s->ts, location_slot(s), keeps, is_stuck,
-                                 has_loop(s->arena, p)};
+                                 may_be_endless(s->arena, p)};
 }
 
 void starts_adopt(struct setup *s, struct ts_starts *set, const uint32_t *slot,

@@ -28,7 +28,7 @@ struct starts_problem {
   uint32_t location;    /* the slot of its process's location */
   const bool *is_kept;  /* by slot: it is part of an outcome */
   const bool *is_stuck; /* by location: it is an error if the process blocks there */
-  bool has_loop;
+  bool may_be_endless;
 };
 struct starts_problem starts_problem_of(struct setup *);
 

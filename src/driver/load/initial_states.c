@@ -13,7 +13,11 @@
 
 #include <string.h>
 
-enum { FEW_OUTCOMES = 4096, FIRST_WORK = 30000000 /* about three seconds */ };
+enum {
+  FEW_OUTCOMES = 4096,
+  FIRST_WORK = 30000000 /* about three seconds */,
+  LAST_WORK = 5 * FIRST_WORK
+};
 
 struct initial_states {
   struct outcomes outcomes; /* without a set if they were listed */
@@ -60,7 +64,7 @@ static struct initial_states *find_set(struct loaded *l, struct setup *setup, ui
   struct initial_states *found = ARENA_NEW(l->arena, struct initial_states);
   found->is_kept = memcpy(arena_alloc(l->arena, n), p.is_kept, n);
   found->outcomes = outcomes_find(
-      &(struct outcomes_task){p.ts, p.location, p.is_kept, p.is_stuck, p.has_loop, work},
+      &(struct outcomes_task){p.ts, p.location, p.is_kept, p.is_stuck, p.may_be_endless, work},
       l->arena);
   return found;
 }
@@ -116,7 +120,7 @@ static bool try_set(struct loaded *l, struct arena *arena, uint64_t work) {
   return false;
 }
 
-/* The set gets a few seconds, then the listing its turn, and then the set all that it needs. */
+/* The set gets a few seconds, then the listing its turn, and then the set some more. */
 static void find(struct loaded *l, struct arena *arena) {
   static const struct initial_states listed = {.outcomes.end = OUTCOMES_UNKNOWN};
   const struct span span = l->model->starts.setup->active[0]->span;
@@ -129,13 +133,13 @@ static void find(struct loaded *l, struct arena *arena) {
     return;
   const enum starts_listing listing = list(l, arena, STARTS_MAX_LISTED);
   l->initial_states = listing == STARTS_LISTED ? &listed : NULL;
-  if (listing == STARTS_LISTED || (why_listed(l) == NULL && try_set(l, arena, UINT64_MAX)))
+  if (listing == STARTS_LISTED || (why_listed(l) == NULL && try_set(l, arena, LAST_WORK)))
     return;
   refuse(l, span,
          listing == STARTS_TOO_LONG ? "16,777,216 steps"
                                     : "1,048,576 outcomes, or 4,194,304 partial ones",
-         "test each condition as early as possible, or let a process make some of the choices "
-         "in its first steps");
+         "narrow its ranges, test each condition as early as possible, or let a process make "
+         "some of the choices in its first steps");
 }
 
 bool initial_states_find(struct loaded *l) {

@@ -97,6 +97,9 @@ void ir_split_filters(struct ir_model *setup) {
     else
       *ARENA_PUSH(s.arena, &s.edges) = *e;
   }
+  for (struct ir_edge *e = s.edges.at; e < s.edges.at + s.edges.n; e++)
+    if (!(s.locations.at[e->to].flags & IR_IN_DSTEP))
+      e->flags &= ~(unsigned)IR_KEEPS_CONTROL;
   p->edge = s.edges.at;
   p->n_edges = s.edges.n;
   p->location = s.locations.at;

@@ -207,7 +207,7 @@ static bool explore(struct finder *f) {
       return false;
   if (!run(f, find_fault) || f->result.end != OUTCOMES_FOUND || !run(f, find_ends))
     return false;
-  while (f->task->has_loop && s->images != DD_EMPTY && f->result.end == OUTCOMES_FOUND)
+  while (f->task->may_be_endless && s->images != DD_EMPTY && f->result.end == OUTCOMES_FOUND)
     if (!run(f, step_back))
       return false;
   return f->result.end == OUTCOMES_FOUND;

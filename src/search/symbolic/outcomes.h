@@ -15,7 +15,7 @@ struct outcomes_task {
   const bool *is_kept; /* by slot: it is part of an outcome */
   const bool
       *is_stuck; /* by location: blocking there is an error; elsewhere it discards a run */
-  bool has_loop;
+  bool may_be_endless;
   uint64_t max_work;
 };
 

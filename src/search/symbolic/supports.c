@@ -125,6 +125,8 @@ static void take_static(struct finder *w) {
     const struct ts_rows *rows = is_whole ? &shape->writes : &shape->reads;
     uint32_t n = 0;
     for (uint32_t i = rows->start[action]; i < rows->start[action + 1]; i++) {
+      if (rows->item[i] >= shape->n_slots) /* a group, which suggests no order */
+        continue;
       const uint32_t cell = stepper_flag(w->supports->stepper, rows->item[i]).cell;
       if (w->supports->is_variable[cell] && listed_by[cell] != action + 1)
         w->list[n++] = cell;

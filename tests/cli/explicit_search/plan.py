@@ -131,7 +131,8 @@ def check_an_analysis_that_gives_up_is_named(t):
 
 
 def check_fairness_costs_the_reduction_only_where_it_matters(t):
-    t.file("m.pml", LOOSE + "active proctype Q() { do :: g = g od } active proctype R() { g = 1 }")
+    unlike = "".join(f"active proctype P{i}() {{ byte x; x = 1; end: g == {i + 2}; g = {i + 3} }}\n" for i in range(6))
+    t.file("m.pml", "byte g;\n" + unlike + "active proctype Q() { do :: g = g od } active proctype R() { g = 1 }")
     words = ["m.pml", "--fairness", "strong", "--plan-after", "5", "--ltl"]
     always = t.check(*words, "[] <> (g < 2)")
     assert "por" in always["plan"]["reductions"] and always["plan"]["disabled"] == [] and always["fairness"] == "strong"

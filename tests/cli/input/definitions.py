@@ -156,6 +156,33 @@ def check_a_conjunction_of_disjunctions_is_one_small_set(t):
     assert f"{3 ** 40:,} states" in output(t, "check", "m.pml")
 
 
+FLAGS = "each (i : 0 .. 21) { if :: b[i] = 1 :: skip fi }"
+READS_FLAGS = "active proctype P() { assert(count (i : 0 .. 21) { b[i] } + y + z < 30) }"
+
+
+def check_an_atomic_sequence_does_not_prevent_a_set(t):
+    for setup, n in ((f"atomic {{ {FLAGS} }}", 1 << 22),
+                     (FLAGS + "; atomic { do :: z < 2 -> z++; select (y : 0 .. 1) :: break od }", 5 << 22)):
+        t.file("m.pml", f"bool b[22]; byte y, z; initially {{ {setup} }} {READS_FLAGS}")
+        assert t.check("m.pml")["states"]["initial"] == str(n)
+
+
+def check_a_set_of_initial_states_may_read_channels(t):
+    t.file("m.pml", f"""bool b[22]; byte x, y, z, a[2]; chan c = [2] of {{ byte }}; chan u = [2] of {{ byte }};
+        initially {{ {FLAGS}; if :: nfull(c) -> c -> z fi; select (z : 0 .. 3) }} active proctype P() {{ skip }}""")
+    assert "discard every candidate" in output(t, "check", "m.pml", status=1)
+
+
+def check_a_set_shows_a_choice_after_which_initially_cannot_end(t):
+    for loop in "do :: z = 1 :: y == 0 -> break od", "{ again: do :: z = 1 :: break od } unless { y == 1 -> goto again }":
+        t.file("m.pml", f"bool b[22]; byte y, z; initially {{ {FLAGS}; select (y : 0 .. 1); {loop} }} {READS_FLAGS}")
+        assert "never ends" in output(t, "check", "m.pml", status=1)
+
+
+def check_a_number_of_bits_may_begin_with_a_parenthesis(t):
+    t.check(t.file("m.pml", "unsigned u : (2 + 1) = 7; active proctype P() { u++; assert(u == 0) }"))
+
+
 def check_actions_have_names(t):
     t.file("m.pml", SHOP)
     run = output(t, "check", "m.pml", "--invariant", "stock[0] < 4", status=1)

@@ -334,10 +334,10 @@ static struct ir_expr *message_field(struct promela_lower *l, const struct prome
   *m = (struct ir_message){e->position, e->value < 0 ? TS_NONE : (uint32_t)e->value,
                            ir_type_range(is_fixed || e->value < 0 ? &type : NULL), e->text};
   if (!is_fixed && e->capacity < l->model->max_capacity && !l->has_failed) {
-    diag_error(l->diag, e->a->span, "'%s' may hold a channel with more than %u messages",
-               v->name, e->capacity);
-    diag_hint(l->diag, "use a variable that keeps its channel, or one without a channel of its "
-                       "own after all channels are declared");
+    diag_error(l->diag, e->a->span, "'%s' may hold a channel with a capacity above %u", v->name,
+               e->capacity);
+    diag_hint(l->diag, "declare the longest channel globally, before this quantifier; if the "
+                       "variable is declared with a channel, do not assign to it");
     l->has_failed = true;
   }
   struct ir_expr *result = channel_query(l, IR_MESSAGE, e);

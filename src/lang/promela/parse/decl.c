@@ -199,7 +199,7 @@ static bool parse_width(struct promela_parser *p, struct promela_variable *varia
   int32_t width = 0;
   if (promela_take(p, PROMELA_T_COLON)) {
     bool is_name;
-    if (!promela_at(p, PROMELA_T_NUMBER))
+    if (!promela_at(p, PROMELA_T_NUMBER) && !promela_at(p, PROMELA_T_LPAREN))
       return promela_unexpected(p, "the number of bits");
     if (!promela_parse_const(p, "the number of bits", &width, &is_name))
       return false;
