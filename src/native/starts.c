@@ -187,9 +187,11 @@ static void expand(struct setup *s, struct row row, uint32_t most) {
     const uint32_t node = follow(s, e.edge->length);
     *ARENA_PUSH(s->arena, &s->target) = node;
   }
-  if (e.n_fired == 0 &&
-      uses_channel(s->model->starts.setup->active[0], location_in(s, s->parent), false)) {
+  if (e.n_fired == 0 && s->model->legacy.keeps_candidates) {
     fail_in(s, row, "'initially' blocks");
+  } else if (e.n_fired == 0 && uses_channel(s->model->starts.setup->active[0],
+                                            location_in(s, s->parent), false)) {
+    fail_in(s, row, "'initially' blocks at a channel");
   } else if (e.n_fired == 0) {
     s->discarded = row;
     *ARENA_PUSH(s->arena, &s->target) = END_NODE;

@@ -128,7 +128,7 @@ static void find(struct loaded *l, struct arena *arena) {
   if (l->initial_states == NULL && !is_forced &&
       (list(l, arena, FEW_OUTCOMES) == STARTS_LISTED || diag_errors(l->diag) > 0))
     return;
-  if (l->initial_states != &listed &&
+  if (l->initial_states != &listed && !l->how.legacy.keeps_candidates &&
       try_set(l, arena, l->initial_states == NULL ? FIRST_WORK : UINT64_MAX))
     return;
   const enum starts_listing listing = list(l, arena, STARTS_MAX_LISTED);
