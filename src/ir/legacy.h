@@ -43,7 +43,6 @@ struct legacy {
   bool keeps_bfs;          /* the plan searches bit stores breadth-first */
   bool keeps_slots;        /* large templates keep the process slots that they cannot reach */
   bool keeps_selects;      /* the loop of a `select` is not merged */
-  bool keeps_candidates;   /* a false condition in `initially` is an error */
   bool keeps_priorities;   /* priorities rule out reductions */
   bool overlooks_accesses; /* some accesses of initialisers, `xr` and `xs` are left out */
   bool overlooks_stalls;   /* steps are merged in spite of ir_model.may_stall */

@@ -16,6 +16,14 @@
 #include "ir/types.h"
 #include "ts/starts.h"
 
+/* Which candidates that never become a start are errors. A stored trail is replayed by the rule
+ * of its writer. */
+enum ir_dead_ends {
+  IR_ENDLESS_FAIL, /* those that cannot end, but not those that a false condition stops */
+  IR_NEITHER_FAIL,
+  IR_BOTH_FAIL
+};
+
 struct ir_start_cell {
   const struct ir_variable *variable; /* or NULL, and then it is part of the channel */
   const struct ir_channel *channel;

@@ -61,7 +61,7 @@ struct language_options {
   enum language_listing listing;
   bool acceptance, progress;    /* add claims for accept labels; for progress labels */
   bool implies_progress;        /* like `progress`, if the model has such a label */
-  bool drops_endless;           /* a choice of `initially` that cannot end is no error */
+  enum ir_dead_ends dead_ends;  /* of `initially` */
   bool sends_may_lose;          /* a send to a full channel loses the message */
   bool end_needs_empty;         /* a valid end needs empty channels */
   const char *const *condition; /* conditions of the command line, parsed later */

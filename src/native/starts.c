@@ -65,6 +65,7 @@ struct numbers {
 
 struct setup {
   struct ir_model *model;
+  enum ir_dead_ends dead_ends;
   const struct ts *ts;
   struct arena *arena;          /* temporary */
   struct ts_batch batch, ahead; /* the events of `parent`, and of `state` */
@@ -187,7 +188,7 @@ static void expand(struct setup *s, struct row row, uint32_t most) {
     const uint32_t node = follow(s, e.edge->length);
     *ARENA_PUSH(s->arena, &s->target) = node;
   }
-  if (e.n_fired == 0 && s->model->legacy.keeps_candidates) {
+  if (e.n_fired == 0 && s->dead_ends == IR_BOTH_FAIL) {
     fail_in(s, row, "'initially' blocks");
   } else if (e.n_fired == 0 && uses_channel(s->model->starts.setup->active[0],
                                             location_in(s, s->parent), false)) {
@@ -221,7 +222,7 @@ static uint32_t find_endless(const struct setup *s) {
   return TS_NONE;
 }
 
-static void check_ends(struct setup *s, bool drops_endless) {
+static void check_ends(struct setup *s) {
   const uint32_t endless = find_endless(s);
   if (s->outcomes.n == 0 && s->discarded.at != NULL) {
     fail_in(s, s->discarded, "'initially' blocks: its conditions discard every candidate");
@@ -229,7 +230,7 @@ static void check_ends(struct setup *s, bool drops_endless) {
     load(s, s->states.at[0]);
     fail(s, s->states.at[0].length, ir_position(s->model->starts.setup->active[0]->span),
          "'initially' never ends");
-  } else if (endless != TS_NONE && !drops_endless) {
+  } else if (endless != TS_NONE && s->dead_ends != IR_NEITHER_FAIL) {
     fail_in(s, s->states.at[endless], "after one of its choices, 'initially' never ends");
   }
 }
@@ -242,8 +243,7 @@ static struct ts_batch new_batch(const struct setup *s, uint32_t capacity) {
                            .capacity = capacity};
 }
 
-static enum starts_listing search(struct setup *s, uint32_t most, struct row from,
-                                  bool drops_endless) {
+static enum starts_listing search(struct setup *s, uint32_t most, struct row from) {
   uint32_t fault;
   s->state = arena_alloc(s->arena, ts_stride(s->ts->shape) + 8u);
   s->parent = arena_alloc(s->arena, ts_stride(s->ts->shape) + 8u);
@@ -267,7 +267,7 @@ static enum starts_listing search(struct setup *s, uint32_t most, struct row fro
       return STARTS_TOO_LONG;
   }
   if (s->model->starts.fault == NULL)
-    check_ends(s, drops_endless);
+    check_ends(s);
   return STARTS_LISTED;
 }
 
@@ -356,13 +356,15 @@ static const uint32_t *tabulate(struct setup *s, uint32_t filter) {
   for (uint32_t i = 0; i < setup->n_channels; i++)
     add_channel(s, &c, m->channel[i], setup->channel[i]);
   int32_t *value = ARENA_ARRAY(m->arena, (size_t)s->outcomes.n * c.cell.n + 1, int32_t);
-  m->starts =
-      (struct ir_starts){.n = s->outcomes.n,
-                         .n_cells = c.cell.n,
-                         .cell = c.cell.at,
-                         .value = value,
-                         .filter = filter == TS_NONE ? (struct span){0} : span_at(s, filter),
-                         .fault = m->starts.fault};
+  struct span filter_span = {0};
+  if (filter != TS_NONE)
+    filter_span = span_at(s, filter);
+  m->starts = (struct ir_starts){.n = s->outcomes.n,
+                                 .n_cells = c.cell.n,
+                                 .cell = c.cell.at,
+                                 .value = value,
+                                 .filter = filter_span,
+                                 .fault = m->starts.fault};
   for (uint32_t i = 0; i < s->outcomes.n; i++)
     for (uint32_t k = 0; k < c.cell.n; k++)
       *value++ = value_at(s, s->outcomes.at[i].at, c.slot.at[k]);
@@ -392,11 +394,12 @@ struct setup *starts_open(struct ir_model *m, struct arena *arena, struct diag *
 }
 
 enum starts_listing starts_list(struct setup *setup, uint32_t most, const uint8_t *from,
-                                uint32_t length, bool drops_endless) {
-  struct setup s = {
-      .model = setup->model, .ts = setup->ts, .arena = arena_open_nested(setup->arena)};
-  const enum starts_listing result =
-      search(&s, most, (struct row){from, length}, drops_endless);
+                                uint32_t length, enum ir_dead_ends dead_ends) {
+  struct setup s = {.model = setup->model,
+                    .ts = setup->ts,
+                    .dead_ends = dead_ends,
+                    .arena = arena_open_nested(setup->arena)};
+  const enum starts_listing result = search(&s, most, (struct row){from, length});
   if (result == STARTS_LISTED)
     tabulate(&s, s.discarded.at == NULL ? TS_NONE : location_in(&s, s.discarded.at));
   arena_close(s.arena);

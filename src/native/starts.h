@@ -17,10 +17,9 @@ struct setup *starts_open(struct ir_model *, struct arena *, struct diag *);
 enum starts_listing { STARTS_LISTED, STARTS_TOO_MANY, STARTS_TOO_LONG };
 
 /* Fills model->starts, unless there are more outcomes than this or too many steps. It searches
- * from the setup's beginning, or from a row of it that is known to lead to an error.
- * `drops_endless` is as in struct language_options. */
+ * from the setup's beginning, or from a row of it that is known to lead to an error. */
 enum starts_listing starts_list(struct setup *, uint32_t most, const uint8_t *from,
-                                uint32_t length, bool drops_endless);
+                                uint32_t length, enum ir_dead_ends);
 
 /* What is needed to compute the outcomes as a set. */
 struct starts_problem {

@@ -33,12 +33,14 @@ void old_trail_set_switches(const struct trailfile *trail, struct language_optio
   how->legacy =
       (struct legacy){.unrevised = trail->merging == TS_MERGE_LEGACY ? IR_REVISION_1 : 0,
                       .keeps_selects = !trail->merges_selects};
-  /* Only releases up to 2.0.0 give this text alone. */
-  how->legacy.keeps_candidates =
-      trail->cause != NULL && strcmp(trail->cause, "'initially' blocks") == 0;
-  /* Such a choice is now the model's only run, so the writer of any other trail dropped it. */
-  how->drops_endless =
-      trail->error.kind != SEARCH_MODEL_ERROR || trail->error.trail.n_events > 0;
+  /* An endless choice is now the model's only run, so the writer of any other trail dropped it.
+   * Only releases up to 2.0.0 say that `initially` blocks, and no more. */
+  if (trail->error.kind != SEARCH_MODEL_ERROR || trail->error.trail.n_events > 0)
+    how->dead_ends = IR_NEITHER_FAIL;
+  else if (trail->cause != NULL && strcmp(trail->cause, "'initially' blocks") == 0)
+    how->dead_ends = IR_BOTH_FAIL;
+  else
+    how->dead_ends = IR_ENDLESS_FAIL;
 }
 
 /* Formats 1 and 2 number the actions of a layout with all process slots. */

@@ -87,8 +87,7 @@ static void adopt(struct loaded *l, struct setup *setup, struct span span) {
 
 static enum starts_listing list(struct loaded *l, struct arena *arena, uint32_t most) {
   struct setup *setup = starts_open(l->model, arena, l->diag);
-  return setup == NULL ? STARTS_TOO_LONG
-                       : starts_list(setup, most, NULL, 0, l->how.drops_endless);
+  return setup == NULL ? STARTS_TOO_LONG : starts_list(setup, most, NULL, 0, l->how.dead_ends);
 }
 
 /* True if the set has decided the matter, perhaps by an error. */
@@ -112,8 +111,9 @@ static bool try_set(struct loaded *l, struct arena *arena, uint64_t work) {
     adopt(l, setup, whole.span);
     return true;
   }
-  if (o->end == OUTCOMES_ERROR && !l->how.drops_endless &&
-      starts_list(setup, STARTS_MAX_LISTED, o->row, o->length, false) == STARTS_LISTED)
+  if (o->end == OUTCOMES_ERROR && l->how.dead_ends == IR_ENDLESS_FAIL &&
+      starts_list(setup, STARTS_MAX_LISTED, o->row, o->length, IR_ENDLESS_FAIL) ==
+          STARTS_LISTED)
     return true;
   *process = whole;
   l->initial_states = NULL;
@@ -128,7 +128,7 @@ static void find(struct loaded *l, struct arena *arena) {
   if (l->initial_states == NULL && !is_forced &&
       (list(l, arena, FEW_OUTCOMES) == STARTS_LISTED || diag_errors(l->diag) > 0))
     return;
-  if (l->initial_states != &listed && !l->how.legacy.keeps_candidates &&
+  if (l->initial_states != &listed && l->how.dead_ends != IR_BOTH_FAIL &&
       try_set(l, arena, l->initial_states == NULL ? FIRST_WORK : UINT64_MAX))
     return;
   const enum starts_listing listing = list(l, arena, STARTS_MAX_LISTED);

@@ -174,7 +174,8 @@ def check_a_set_of_initial_states_may_read_channels(t):
 
 
 def check_a_set_shows_a_choice_after_which_initially_cannot_end(t):
-    for loop in "do :: z = 1 :: y == 0 -> break od", "{ again: do :: z = 1 :: break od } unless { y == 1 -> goto again }":
+    for loop in ("do :: z = 1 :: y == 0 -> break od",
+                 "{ again: do :: z = 1 :: break od } unless { y == 1 -> goto again }"):
         t.file("m.pml", f"bool b[22]; byte y, z; initially {{ {FLAGS}; select (y : 0 .. 1); {loop} }} {READS_FLAGS}")
         assert "never ends" in output(t, "check", "m.pml", status=1)
 

@@ -172,7 +172,7 @@ static inline bool promela_is_temporal(const struct promela_expr *e) {
 
 /* The first node that passes the test, or NULL. A shared value is searched once (find.c). */
 typedef bool promela_test(const struct promela_expr *, const void *context);
-const struct promela_expr *promela_find(const struct promela_expr *, promela_test *,
+const struct promela_expr *promela_find(const struct promela_expr *e, promela_test *test,
                                         const void *context);
 /* Its nodes as a tree. It saturates. */
 uint32_t promela_size(const struct promela_expr *);
