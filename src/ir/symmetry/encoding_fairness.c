@@ -63,8 +63,10 @@ static void add_conditions(struct encoding *e) {
     for (uint32_t i = 0; i < steps[c].n; i++)
       encoding_push(e, ROLE_OPERAND, steps[c].at[i].term, steps[c].at[i].key);
     const struct ts_fair_condition *own = &n->fairness->condition[c];
-    encoding_add_part(e, label_of(VERTEX_GOAL, 0, own->is_strong | own->is_of_process << 1),
-                      mark);
+    encoding_add_part(
+        e,
+        label_of(VERTEX_GOAL, 0, (own->is_strong ? 1u : 0u) | (own->is_of_process ? 2u : 0u)),
+        mark);
   }
 }
 

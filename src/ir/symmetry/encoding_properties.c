@@ -108,7 +108,8 @@ static void add_states(struct encoding *e, const struct claim *c, const uint32_t
   const uint32_t first = e->of_part.n;
   for (uint32_t q = 0; q < c->n_states; q++) {
     const uint32_t mark = e->graph.pending.n;
-    const uint64_t flags = (q == c->initial) | (c->is_error != NULL && c->is_error[q]) << 1;
+    const uint64_t flags =
+        (q == c->initial ? 1u : 0u) | (c->is_error != NULL && c->is_error[q] ? 2u : 0u);
     encoding_push_faults(e, &e->machine->faults, 0);
     encoding_add_part(e, label_of(VERTEX_STATE, sort, flags), mark);
   }

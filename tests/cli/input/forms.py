@@ -231,6 +231,8 @@ def check_the_size_is_limited(t):
                        ("each (i : 0 .. 999, j : 0 .. 999) { x = i + j }", "each")]:
         t.error("check", t.file("m.pml", f"int x; init {{ {text} }}"), says=f"this '{word}' unrolls the model")
     lets = "".join(f"let f{i + 1}(a) = f{i}(a + a);\n" for i in range(40))
+    t.check(t.file("m.pml", f"int x; let f0(a) = a;\n{lets}init {{ assert(f40(x) == 0) }}"))
+    lets = "".join(f"let f{i + 1}(a) = f{i}(a + 1) + f{i}(a * 3);\n" for i in range(40))
     t.error("check", t.file("m.pml", f"int x; let f0(a) = a;\n{lets}init {{ f40(x) }}"), says="this 'f40' unrolls")
     text = "chan c = [30000] unordered of { byte }; init { if :: any (i : 0 .. 99) c?i fi }"
     t.error("check", t.file("m.pml", text), says="this receive gives the model more than")
