@@ -121,7 +121,7 @@ static void rotate_class(const struct ts_class *c, struct sorting *s) {
     best = order < 0 ? start : best;
   }
   assert(!is_tied || s->state != NULL);
-  best = is_tied ? least_rotation(c, s, best) : best;
+  best = is_tied && s->state != NULL ? least_rotation(c, s, best) : best;
   if (best == 0)
     return;
   apply(&c->renaming[c->n - best - 1], s);

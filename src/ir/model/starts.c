@@ -2,6 +2,8 @@
  * starts.h. */
 #include "ir/ir.h"
 
+#include <string.h>
+
 uint32_t ir_start_slot(const struct ir_start_cell *c) {
   if (c->variable != NULL)
     return c->variable->first_slot + c->index;
@@ -86,8 +88,9 @@ void ir_split_filters(struct ir_model *setup) {
   struct ir_process *p = setup->active[0];
   struct splitter s = {.arena = setup->arena};
   const uint32_t *first = ir_edges_first(s.arena, p);
-  for (uint32_t i = 0; i < p->n_locations; i++)
-    *ARENA_PUSH(s.arena, &s.locations) = p->location[i];
+  s.locations.n = s.locations.capacity = p->n_locations;
+  s.locations.at = memcpy(ARENA_ARRAY(s.arena, p->n_locations, struct ir_location), p->location,
+                          p->n_locations * sizeof *p->location);
   for (s.whole = p->edge; s.whole < p->edge + p->n_edges; s.whole++) {
     const struct ir_edge *e = s.whole;
     if (e->guard != NULL && e->guard->kind != IR_ELSE && e->operation == NULL &&

@@ -231,7 +231,8 @@ static void mark(struct reading *r, bool *set, const struct ir_expr *e) {
 
 /* The i of i + 1 or i - 1; any other expression itself. */
 static const struct ir_expr *without_offset(const struct ir_expr *e) {
-  return (e->kind == IR_ADD || e->kind == IR_SUB) && e->b->kind == IR_CONST ? e->a : e;
+  const bool has_constant = e->b != NULL && e->b->kind == IR_CONST;
+  return has_constant && (e->kind == IR_ADD || e->kind == IR_SUB) ? e->a : e;
 }
 
 static void spread_in(void *context, struct ir_expr *e) {

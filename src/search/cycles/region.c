@@ -187,7 +187,7 @@ static bool reach(void *context, uint64_t from, uint64_t to, const uint8_t *row,
                   uint32_t length, const struct ts_edge *edge) {
   struct walk *w = context;
   const uint64_t *wanted = w->carried > 0 ? step_at(w, w->current)->wanted : w->wanted;
-  uint64_t goals[REGION_WORDS];
+  uint64_t goals[REGION_WORDS] = {0};
   if (to == REGION_NONE)
     return true;
   w->found = to == w->to;
@@ -216,8 +216,10 @@ static bool write_path(const struct walk *w, struct region_path *path) {
 
 /* Appends a shortest nonempty path from `from` to what the walk looks for. */
 static bool add_leg(struct walk w, uint64_t from, struct region_path *path) {
+  static const uint64_t none[REGION_WORDS];
   struct region *r = w.region;
   struct budget *budget = r->worker->search->budget;
+  w.wanted = w.wanted != NULL ? w.wanted : none;
   w.carried = r->maps != NULL ? w.words : 0;
   const size_t bytes = r->n * (w.carried * sizeof *w.brought + 1);
   w.brought = budget_alloc(budget, BUDGET_OTHER, bytes);
@@ -250,7 +252,7 @@ struct following {
 static bool follow(void *context, uint64_t from, uint64_t to, const uint8_t *row,
                    uint32_t length, const struct ts_edge *edge) {
   struct following *f = context;
-  uint64_t goals[REGION_WORDS];
+  uint64_t goals[REGION_WORDS] = {0};
   if (edge->event.action != f->event.action || edge->event.choice != f->event.choice)
     return true;
   assert(to != REGION_NONE);

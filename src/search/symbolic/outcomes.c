@@ -17,13 +17,14 @@
 
 enum { SLICE_WORK = 1 << 20, MAX_LEVELS = 2048 /* the operations recurse on this stack */ };
 
+static atomic_bool no_stop; /* poll() ends the work instead */
+
 struct finder {
   struct space space; /* its roots `failing` and `images` serve as scratch */
   const struct outcomes_task *task;
   struct arena *arena;
   struct symbolic_options options;
   struct supports supports;
-  atomic_bool stop;
   uint32_t next_level;
   bool *varies; /* by level: it is a cell of the result */
   struct outcomes result;
@@ -64,7 +65,7 @@ static void link_tests(struct finder *f) {
  * pass the conditions, so the supports are the static ones. */
 static const uint32_t *choose_order(struct finder *f, uint32_t *n_levels) {
   struct supports *s = &f->supports;
-  supports_find(s, NULL, &f->stop, f->arena);
+  supports_find(s, NULL, &no_stop, f->arena);
   s->is_variable[f->task->location] = false;
   for (struct support *e = s->at; e < s->at + s->n; e++) {
     uint32_t n = 0;
@@ -80,7 +81,7 @@ static const uint32_t *choose_order(struct finder *f, uint32_t *n_levels) {
       s->at[n++] = (struct support){s->at[i].cell, s->at[i].n, 0, s->at[i].weight};
   s->n = n;
   const uint32_t *others =
-      order_make(&(struct orders){.supports = s, .stop = &f->stop, .arena = f->arena},
+      order_make(&(struct orders){.supports = s, .stop = &no_stop, .arena = f->arena},
                  ORDER_LOOSE, n_levels);
   uint32_t *cell = ARENA_ARRAY(f->arena, *n_levels + 1, uint32_t);
   memcpy(cell + 1, others, *n_levels * sizeof *cell);
@@ -119,7 +120,7 @@ static bool open_space(struct finder *f) {
                      .d = {.budget = arena_budget(f->arena),
                            .n_levels = n_levels,
                            .max_edges = DD_MAX,
-                           .stop = &f->stop,
+                           .stop = &no_stop,
                            .poll = poll,
                            .poller = f},
                      .learner = {.stepper = ts->stepper,

@@ -87,10 +87,11 @@ static uint64_t size_of(const struct ir_expr *e) {
 }
 
 /* The first use of a value. A constant needs no sharing, and neither does another use. */
-static struct ir_expr first_use(struct promela_lower *l, struct ir_expr *value) {
+static struct ir_expr first_use(struct promela_lower *l, struct lower_scope *scope,
+                                struct ir_expr *value) {
   if (value->kind == IR_CONST || (value->kind == IR_SHARED && !value->is_form))
     return *value;
-  if (l->scope->n_values == IR_MAX_SHARED) {
+  if (scope->n_values == IR_MAX_SHARED) {
     if (!l->has_failed) {
       diag_error(l->diag, value->span,
                  "this expression shares more than %d calls and arguments", IR_MAX_SHARED);
@@ -101,7 +102,7 @@ static struct ir_expr first_use(struct promela_lower *l, struct ir_expr *value) 
   }
   const uint64_t size = size_of(value);
   struct ir_shared *shared = ARENA_NEW(l->arena, struct ir_shared);
-  *shared = (struct ir_shared){l->scope->n_values++, (uint32_t)MIN_OF(size, UINT32_MAX),
+  *shared = (struct ir_shared){scope->n_values++, (uint32_t)MIN_OF(size, UINT32_MAX),
                                ir_range(value)};
   return (struct ir_expr){.kind = IR_SHARED, .span = value->span, .shared = shared, .a = value};
 }
@@ -118,8 +119,9 @@ static struct ir_expr *lower_use_of(struct promela_lower *l, const struct promel
   struct ir_expr **first = &s->lowered->first[l->in_old];
   if (*first == NULL) {
     struct ir_form *const quantifier = l->quantifier;
+    struct lower_scope *const scope = l->scope;
     l->quantifier = NULL;
-    *first = new_node(l, first_use(l, lower_sharing(l, s->value, l->scope->lower)));
+    *first = new_node(l, first_use(l, scope, lower_sharing(l, s->value, scope->lower)));
     l->quantifier = quantifier;
   }
   struct ir_expr *use = new_node(l, **first);
@@ -148,7 +150,7 @@ static struct ir_expr *lower_scope(struct promela_lower *l, const struct promela
   struct ir_expr *x = lower_sharing(l, e, lower);
   if (scope.n_values > 0 && x->kind != IR_CONST && x->kind != IR_SHARED) {
     const struct ir_expr plain = *x;
-    *x = first_use(l, new_node(l, plain));
+    *x = first_use(l, &scope, new_node(l, plain));
     x->is_form = plain.is_form;
   }
   l->scope = NULL;
