@@ -51,7 +51,8 @@ static void add_conditions(struct encoding *e) {
     if (encoding_kind(e, v) != VERTEX_STEP)
       continue;
     const struct actor *a;
-    const uint32_t edge = step_of(e, v, &a)->edge, action = a->instance->first_action + edge;
+    const struct step *step = step_of(e, v, &a);
+    const uint32_t edge = step->edge, action = a->instance->first_action + edge;
     const struct ts_mover *mover = &n->mover[action];
     assert(n->actions->at[action].move->edge == a->edge[edge]);
     for (uint32_t i = 0; i < mover->n_taken; i++)
