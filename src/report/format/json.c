@@ -128,6 +128,14 @@ void json_put_joined(struct json *json, const char *key, const char *value, cons
     write_string(json->file, value, rest);
 }
 
+void json_put_strings(struct json *json, const char *key, const char *const *value,
+                      uint32_t n) {
+  json_open_array(json, key, true);
+  for (uint32_t i = 0; i < n; i++)
+    json_put_string(json, NULL, value[i]);
+  json_close_array(json);
+}
+
 void json_put_unsigned(struct json *json, const char *key, uint64_t value) {
   begin_value(json, key);
   fprintf(json->file, "%llu", (unsigned long long)value);

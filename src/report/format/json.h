@@ -32,6 +32,8 @@ void json_close_array(struct json *);
 void json_put_string(struct json *, const char *key, const char *value); /* NULL: null */
 /* One string that is made of two. */
 void json_put_joined(struct json *, const char *key, const char *value, const char *rest);
+/* A compact array. */
+void json_put_strings(struct json *, const char *key, const char *const *value, uint32_t n);
 void json_put_unsigned(struct json *, const char *key, uint64_t value);
 void json_put_signed(struct json *, const char *key, int64_t value);
 void json_put_real(struct json *, const char *key, double value);

@@ -34,14 +34,6 @@ void refined_print(const struct outcome *run, FILE *out) {
   fprintf(out, "ignored     the deadlocks, formulas and fairness of %s\n", r->specification);
 }
 
-static void write_names(struct json *json, const char *key, const char *const *name,
-                        uint32_t n) {
-  json_open_array(json, key, true);
-  for (uint32_t i = 0; i < n; i++)
-    json_put_string(json, NULL, name[i]);
-  json_close_array(json);
-}
-
 void refined_write(const struct outcome *run, struct json *json) {
   const struct outcome_refinement *r = run->refinement;
   if (r == NULL) {
@@ -51,8 +43,8 @@ void refined_write(const struct outcome *run, struct json *json) {
   json_open_object(json, "refinement", false);
   json_put_string(json, "specification", r->specification);
   json_put_bool(json, "lines", r->observes_lines);
-  write_names(json, "shown", r->shown, r->n_shown);
-  write_names(json, "hidden", r->hidden, r->n_hidden);
+  json_put_strings(json, "shown", r->shown, r->n_shown);
+  json_put_strings(json, "hidden", r->hidden, r->n_hidden);
   json_open_array(json, "dropped", true);
   for (uint32_t i = 0; i < r->n_dropped; i++) {
     json_open_object(json, NULL, true);

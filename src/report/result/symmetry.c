@@ -80,14 +80,6 @@ static void write_obstacle(const struct ts_obstacle *o, struct json *json) {
   json_close_object(json);
 }
 
-static void write_names(struct json *json, const char *key, const char *const *name,
-                        uint32_t n) {
-  json_open_array(json, key, true);
-  for (uint32_t i = 0; i < n; i++)
-    json_put_string(json, NULL, name[i]);
-  json_close_array(json);
-}
-
 void symmetry_write(const struct ts_group *g, struct json *json) {
   const bool is_applied = symmetry_is_applied(g);
   const double order = is_applied ? symmetry_order(g) : 1;
@@ -102,8 +94,8 @@ void symmetry_write(const struct ts_group *g, struct json *json) {
     const struct ts_class *c = &g->class[i];
     json_open_object(json, NULL, true);
     json_put_string(json, "kind", kind_of(c));
-    write_names(json, "processes", g->name + c->first, c->is_data ? 0 : c->n);
-    write_names(json, "data", g->name + c->first, c->is_data ? c->n : 0);
+    json_put_strings(json, "processes", g->name + c->first, c->is_data ? 0 : c->n);
+    json_put_strings(json, "data", g->name + c->first, c->is_data ? c->n : 0);
     if (c->values_of != NULL)
       json_put_string(json, "values_of", c->values_of);
     else
