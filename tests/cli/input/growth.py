@@ -67,6 +67,16 @@ def check_variables_of_c_cost_the_same_however_many_there_are(t):
 
 
 @large
+def check_an_expansion_costs_the_same_per_element(t):
+    def cost(n):
+        t.file("m.pml", f"byte a[{n}]; bool open; byte table[{n}] = {{ {', '.join('7' * n)} }};\n"
+               "active proctype P() { open = true; a[7] = table[7] }\nltl kept { [] (unchanged(a) || open) }\n")
+        return instructions(t, "expand", "m.pml") / n
+    few, many = cost(500), cost(3000)
+    assert many < 1.3 * few, (few, many)
+
+
+@large
 def check_an_unrolling_costs_the_same_per_copy(t):
     def cost(text, n):
         t.file("m.pml", f"#define All 0 .. {n} - 1\nshort a[{n}], x; let at(i) = a[i] == x;\n{text}\n")

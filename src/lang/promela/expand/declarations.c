@@ -40,10 +40,11 @@ static const char *initialiser(struct expand_writer *w, const struct promela_var
   if (v->channel != NULL)
     return EXPAND_TEXT(w, " = [%u] of { %s }%s", v->channel->capacity, list,
                        v->channel->is_unordered ? " /* unordered, kept sorted */" : "");
+  struct expand_buffer values = {0};
   for (uint32_t i = 0; i < v->list.n; i++)
-    list = expand_join(w, list, ", ", value_for(w, v, v->list.at[i]));
+    expand_append(w, &values, ", ", value_for(w, v, v->list.at[i]));
   if (v->list.n > 0)
-    return EXPAND_TEXT(w, " = { %s }", list);
+    return EXPAND_TEXT(w, " = { %s }", expand_contents(w, &values));
   return v->initial == NULL || v->type.base == PROMELA_STRUCT
              ? ""
              : EXPAND_TEXT(w, " = %s", value_for(w, v, v->initial));

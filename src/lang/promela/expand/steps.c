@@ -8,6 +8,7 @@
 #include "lang/promela/parse/evaluate.h"
 
 #include <string.h>
+#include <xxhash.h>
 
 /* ---- expressions that can fail ---- */
 
@@ -62,6 +63,25 @@ static const char *is_defined(struct expand_writer *w, const struct promela_expr
   return text;
 }
 
+/* ---- long conjunctions ---- */
+
+/* They are written in groups, since parsers limit the depth of an expression. */
+enum { GROUP_TESTS = PROMELA_MAX_DEPTH / 2 };
+
+struct conjunction {
+  struct expand_buffer text;
+  uint32_t n;
+};
+
+static void add_test(struct expand_writer *w, struct conjunction *c, const char *test) {
+  expand_append(w, &c->text, c->n++ % GROUP_TESTS == 0 ? ") && (" : " && ", test);
+}
+
+static const char *conjunction_text(struct expand_writer *w, const struct conjunction *c) {
+  const char *text = expand_contents(w, &c->text);
+  return c->n > GROUP_TESTS ? EXPAND_TEXT(w, "(%s)", text) : text;
+}
+
 /* ---- old values ---- */
 
 static const char *new_ghost(struct expand_writer *w, const char *type, const char *size) {
@@ -77,9 +97,10 @@ static const char *old_value(struct expand_writer *w, const struct promela_expr 
   const char *type = is_small ? "byte" : "int";
   if (e->type.base == PROMELA_CHAN)
     expand_refuse(w, e->span, "the old value of a channel", "use len() or a poll");
-  for (uint32_t i = 0; i < w->olds.n; i++)
-    if (strcmp(w->olds.at[i].value, value) == 0)
-      return w->olds.at[i].ghost;
+  const uint64_t hash = XXH3_64bits(value, strlen(value));
+  for (struct hash_probe p = hash_table_probe(&w->olds.index, hash); hash_table_next(&p);)
+    if (strcmp(w->olds.at[p.number].value, value) == 0)
+      return w->olds.at[p.number].ghost;
   struct expand_old old = {value, new_ghost(w, type, *test == '\0' ? "" : "[1]"), NULL, NULL};
   if (*test == '\0') {
     old.renewal = EXPAND_TEXT(w, "%s = (%s)", old.ghost, value);
@@ -92,6 +113,7 @@ static const char *old_value(struct expand_writer *w, const struct promela_expr 
                                  old.ghost, value);
     old.ghost = EXPAND_TEXT(w, "%s[%s]", old.ghost, fails);
   }
+  hash_table_add(w->arena, &w->olds.index, hash, w->olds.n);
   *ARENA_PUSH(w->arena, &w->olds) = old;
   return old.ghost;
 }
@@ -114,19 +136,19 @@ static struct promela_expr *with_index(struct expand_writer *w, const struct pro
   return element;
 }
 
-/* `e` may be an array or a struct. `remote`, unless NULL, is the reference around it. */
-static const char *unchanged(struct expand_writer *w, struct promela_expr *e,
-                             const struct promela_expr *remote) {
+/* Appends a comparison for each scalar of `e`, which may be an array or a struct. `remote`,
+ * unless NULL, is the reference around it. */
+static void add_unchanged(struct expand_writer *w, struct conjunction *tests,
+                          struct promela_expr *e, const struct promela_expr *remote) {
   const uint32_t n_indices = e->a == NULL ? 0 : 1 + e->arguments.n;
-  const char *text = "";
   if (remote != NULL && e->type.base == PROMELA_STRUCT) {
     expand_refuse(w, remote->span, "unchanged() of a local struct", "make the variable global");
-    return "true";
+    return;
   }
   if (e->is_part && n_indices < e->variable->n_dimensions) {
     for (uint32_t i = 0; i < e->variable->extent[n_indices]; i++)
-      text = all(w, text, unchanged(w, with_index(w, e, i), remote));
-    return text;
+      add_unchanged(w, tests, with_index(w, e, i), remote);
+    return;
   }
   for (uint32_t i = 0; e->type.base == PROMELA_STRUCT && i < e->type.structure->fields.n; i++) {
     struct promela_variable *v = e->type.structure->fields.at[i];
@@ -136,30 +158,30 @@ static const char *unchanged(struct expand_writer *w, struct promela_expr *e,
                                        .is_part = true,
                                        .variable = v,
                                        .b = e};
-    text = all(w, text, unchanged(w, copy_of(w, field), remote));
+    add_unchanged(w, tests, copy_of(w, field), remote);
   }
   if (e->type.base == PROMELA_STRUCT)
-    return text;
+    return;
   if (remote != NULL) {
     struct promela_expr *local = e;
     e = copy_of(w, *remote);
     e->b = local;
   }
-  return EXPAND_TEXT(w, "(%s) == %s", expand_value(w, e), old_value(w, e));
+  add_test(w, tests, EXPAND_TEXT(w, "(%s) == %s", expand_value(w, e), old_value(w, e)));
 }
 
 static const char *step_word(struct expand_writer *w, const struct promela_expr *e) {
   if (e->kind == PROMELA_OLD)
     return old_value(w, e->a);
-  const char *text = "";
+  struct conjunction tests = {0};
   for (uint32_t i = 0; i < e->arguments.n; i++) {
     struct promela_expr *operand = e->arguments.at[i];
     const bool is_remote = operand->kind == PROMELA_REMOTE_VAR;
     struct promela_expr *part = copy_of(w, is_remote ? *operand->b : *operand);
     part->is_part = operand->is_part && part->variable != NULL;
-    text = all(w, text, unchanged(w, part, is_remote ? operand : NULL));
+    add_unchanged(w, &tests, part, is_remote ? operand : NULL);
   }
-  return EXPAND_TEXT(w, "(%s)", text);
+  return EXPAND_TEXT(w, "(%s)", conjunction_text(w, &tests));
 }
 
 /* ---- the claim ---- */
@@ -187,14 +209,15 @@ static void write_check(struct expand_writer *w, const char *holds, const char *
  * claim takes a plain one if the property holds and the ghosts are current. */
 void expand_step_property(struct expand_writer *w, const struct promela_formula *formula) {
   const char *holds = expand_fresh(w, EXPAND_TEXT(w, "%s_holds", formula->name));
-  const char *rests = expand_fresh(w, EXPAND_TEXT(w, "%s_rests", formula->name)), *test = holds;
-  w->olds.n = 0;
+  const char *rests = expand_fresh(w, EXPAND_TEXT(w, "%s_rests", formula->name));
+  struct conjunction tests = {0};
+  w->olds = (typeof(w->olds)){0};
   w->step_word = step_word;
   expand_put(w, "\n");
   expand_line(w, "#define %s (%s)", holds, condition_of(w, formula->formula));
   for (uint32_t i = 0; i < w->olds.n; i++)
-    test = all(w, test, w->olds.at[i].is_current);
-  expand_line(w, "#define %s (%s)", rests, test);
+    add_test(w, &tests, w->olds.at[i].is_current);
+  expand_line(w, "#define %s (%s)", rests, all(w, holds, conjunction_text(w, &tests)));
   expand_line(w, "never %s { /* of steps: %s */", formula->name, EXPAND_UNREDUCED);
   w->depth += 2;
   if (w->ready != NULL)

@@ -76,6 +76,15 @@ const char *expand_join(struct expand_writer *w, const char *list, const char *s
                          : EXPAND_TEXT(w, "%s%s%s", list, separator, item);
 }
 
+void expand_append(struct expand_writer *w, struct expand_buffer *list, const char *separator,
+                   const char *item) {
+  struct expand_buffer *out = w->out;
+  w->out = list;
+  expand_put(w, list->n > 0 && *item != '\0' ? separator : "");
+  expand_put(w, item);
+  w->out = out;
+}
+
 void expand_refuse(struct expand_writer *w, struct span span, const char *what,
                    const char *hint) {
   diag_error(w->diag, span, "plain Promela cannot express %s", what);

@@ -83,6 +83,7 @@ struct expand_writer {
       const char *value, *ghost, *renewal, *is_current;
     } * at;
     uint32_t n, capacity;
+    struct hash_table index; /* by `value` */
   } olds;
   uint32_t n_old_ghosts;
   /* The text of an OLD or UNCHANGED. steps.c sets it, since that file uses expressions.c. */
@@ -116,6 +117,9 @@ const char *expand_contents(struct expand_writer *, const struct expand_buffer *
 /* Appends an item to a list, which may be empty. */
 const char *expand_join(struct expand_writer *, const char *list, const char *separator,
                         const char *item);
+/* The same without a copy of the list, for one that may be as long as an array. */
+void expand_append(struct expand_writer *, struct expand_buffer *list, const char *separator,
+                   const char *item);
 void expand_refuse(struct expand_writer *, struct span, const char *what, const char *hint);
 
 /* ---- names.c ---- */
