@@ -261,6 +261,35 @@ static void test_chains_are_not_quadratic(void **state) {
   }
 }
 
+/* Each rung has a goal that is due only there, and met by the step up. The top has none, so the
+ * rungs go one by one. The goals are scattered, so that no fixed order of them suits. */
+static uint64_t cost_of_ladder(uint32_t rungs) {
+  enum { STRIDE = 37, WIDTH = 16 };
+  struct world w;
+  open_world(&w, 1);
+  for (uint32_t i = 0; i < rungs * WIDTH; i++) {
+    const uint32_t rung = i / WIDTH;
+    const uint64_t none[WORDS] = {0};
+    uint64_t own[WORDS] = {0};
+    bits_set(own, rung * STRIDE % (64 * WORDS));
+    arc_log_add_arc(w.log, name_of(rung * WIDTH + (i + 1) % WIDTH), none);
+    if (rung > 0)
+      arc_log_add_arc(w.log, name_of(i - WIDTH), none);
+    if (rung + 1 < rungs)
+      arc_log_add_arc(w.log, name_of(i + WIDTH), own);
+    arc_log_add_node(w.log, name_of(i), i, own, none);
+  }
+  const uint64_t cost = eliminate(&w, NULL);
+  assert_int_equal(w.check->stage, ELIMINATION_NO_CYCLE);
+  close_world(&w);
+  return cost;
+}
+
+static void test_a_ladder_of_goals_is_not_cubic(void **state) {
+  (void)state;
+  assert_true(cost_of_ladder(128) <= cost_of_ladder(16) * 8 * 8 * 3 / 2);
+}
+
 static void test_the_join_notices_twins_and_missing_nodes(void **state) {
   (void)state;
   struct world w;
@@ -280,6 +309,7 @@ int main(void) {
   const struct CMUnitTest tests[] = {
       cmocka_unit_test(test_random_graphs_get_the_answer_of_the_definition),
       cmocka_unit_test(test_chains_are_not_quadratic),
+      cmocka_unit_test(test_a_ladder_of_goals_is_not_cubic),
       cmocka_unit_test(test_the_join_notices_twins_and_missing_nodes)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -88,14 +88,19 @@ static inline bool open_node(const struct arc_graph *g, uint64_t i, struct node 
   return true;
 }
 
+static inline bool take_arc(const struct arc_graph *g, struct node *node) {
+  if (node->at >= node->end)
+    return false;
+  node->arc.to = node->arc.from + (uint32_t)varint_take_difference(&node->at);
+  take_goals(g, node, node->arc.met);
+  return true;
+}
+
 /* Goes to the next arc within the set. */
 static inline bool next_arc(const struct arc_graph *g, struct node *node) {
-  while (node->at < node->end) {
-    node->arc.to = node->arc.from + (uint32_t)varint_take_difference(&node->at);
-    take_goals(g, node, node->arc.met);
+  while (take_arc(g, node))
     if (bits_test(g->set, node->arc.to))
       return true;
-  }
   return false;
 }
 
@@ -162,16 +167,26 @@ static inline bool apply(struct arc_graph *g, uint64_t i) {
   return note_change(g, i);
 }
 
+static void cut_arcs(struct arc_graph *g, struct node *node) {
+  const struct logged_arc *arc = &node->arc;
+  while (take_arc(g, node))
+    if (bits_test(g->set, arc->from) && bits_test(g->set, arc->to) &&
+        (!bits_test(g->marked, arc->from) || bits_test(g->marked, arc->to))) {
+      arc_graph_add_arc(g, arc->to, arc->met);
+    } else {
+      bits_unite(g->words, g->lost, arc->met);
+      bits_unite(g->words, g->lost, node->met);
+    }
+}
+
 /* Copies the nodes [first, end) of the block that was read, without what is cut or removed. */
 static void cut(struct arc_graph *g, struct arc_graph_block *block, uint64_t first,
                 uint64_t end) {
   struct node node = {0};
   memset(block->regions, 0, sizeof block->regions);
   for (g->writing = first; g->writing < end; arc_graph_add_node(g, node.due, node.met))
-    if (bits_test(g->set, g->writing) && open_node(g, g->writing, &node))
-      while (next_arc(g, &node))
-        if (!bits_test(g->marked, g->writing) || bits_test(g->marked, node.arc.to))
-          arc_graph_add_arc(g, node.arc.to, node.arc.met);
+    if (open_node(g, g->writing, &node))
+      cut_arcs(g, &node);
 }
 
 /* ---- sweeping ---- */

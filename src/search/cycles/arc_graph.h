@@ -23,7 +23,7 @@ enum sweep_rule {
                    node */
   SWEEP_FOLLOW, /* marks the successors of marked nodes */
   SWEEP_DROP,   /* removes the unmarked nodes in which `goal` is due */
-  SWEEP_CUT     /* deletes the arcs from marked nodes to others */
+  SWEEP_CUT     /* deletes the arcs from marked nodes to others, and those of removed nodes */
 };
 
 /* Checkpoints hold this struct, and the next. */
@@ -62,9 +62,10 @@ struct arc_graph { /* starts with arc_graph_init() */
   uint64_t *set, *marked; /* the latter is a subset */
   struct arc_graph_block *block;
   struct arc_sweep sweep;
-  struct tape tape[2]; /* SWEEP_CUT copies the nodes to the other one */
-  uint64_t current;    /* the index of the one that has them */
-  struct tape reasons; /* for arc_graph_path(): the arc by which each node was marked */
+  struct tape tape[2];       /* SWEEP_CUT copies the nodes to the other one */
+  uint64_t current;          /* the index of the one that has them */
+  uint64_t lost[FAIR_WORDS]; /* SWEEP_CUT adds the goals that the deleted arcs have met */
+  struct tape reasons;       /* for arc_graph_path(): the arc by which each node was marked */
   struct tape_reader reader;
   uint64_t writing;                     /* the node that is being written */
   struct arc_graph_buffer arcs, text;   /* its arcs; the block that was read */

@@ -8,6 +8,9 @@
  * reach some random *pivots* to other nodes are cut, since they are on no cycle. The pieces of
  * the chain then shrink side by side.
  *
+ * With strong fairness, the removal for one goal may be all that the next one needs. So after
+ * small removals, the goals that the deleted arcs have met are examined first.
+ *
  * A *tour* goes from a node to each goal in turn, and then back. If it cannot return, the set
  * shrinks to what its end reaches, and another tour begins.
  */
@@ -76,6 +79,10 @@ static bool matters(const struct elimination *e, uint64_t goal) {
   return bits_test(sum->due_somewhere, goal) && !bits_test(sum->met_everywhere, goal);
 }
 
+static bool is_always_due(const struct elimination *e, uint64_t goal) {
+  return bits_test(e->join.log->summary.due_everywhere, goal);
+}
+
 /* ---- tours ---- */
 
 /* Begins the leg to the first missing goal from `goal` on, or the one back to the start. */
@@ -127,8 +134,27 @@ static void end_descent(struct elimination *e) {
 
 /* ---- the fixed point ---- */
 
+/* Goes to the next goal that has lost an arc, if there is one. Those that are always due are
+ * left out, since most arcs meet them. */
+static bool take_lost_goal(struct elimination *e, uint64_t n_goals) {
+  for (uint64_t i = 1; i <= n_goals; i++) {
+    const uint64_t goal = (e->goal + i) % n_goals;
+    if (bits_test(e->graph.lost, goal) && matters(e, goal) && !is_always_due(e, goal)) {
+      bits_clear(e->graph.lost, e->goal = goal);
+      return true;
+    }
+  }
+  return false;
+}
+
+/* The fixed point needs a whole round of the goals, which begins after the lost ones. */
 static void examine_next_goal(struct elimination *e) {
   const uint64_t n_goals = 64 * (uint64_t)e->graph.words;
+  if (e->size > 0 && take_lost_goal(e, n_goals)) {
+    assert(e->stable == 0);
+    begin(e, ELIMINATION_REACHING, SWEEP_REACH, e->goal);
+    return;
+  }
   while (e->size > 0 && e->stable++ < n_goals) {
     e->goal = (e->goal + 1) % n_goals;
     if (matters(e, e->goal)) {
@@ -142,11 +168,13 @@ static void examine_next_goal(struct elimination *e) {
     e->stage = ELIMINATION_NO_CYCLE;
 }
 
-/* A cut without marks only leaves out the removed nodes, so that later sweeps read less. */
+/* A cut without marks only leaves out the removed nodes. Later sweeps then read less, and it
+ * shows which goals have lost arcs. */
 static void end_trimming(struct elimination *e) {
   recount(e);
   e->stable = 0;
-  if (e->size > 0 && e->size < e->written / SPARSE_PART)
+  const bool wants_lost = e->removals > 0 && !is_always_due(e, e->goal);
+  if (e->size > 0 && e->size < e->written / (wants_lost ? 1 : SPARSE_PART))
     begin(e, ELIMINATION_CUTTING, SWEEP_CUT, ARC_NONE);
   else
     examine_next_goal(e);
@@ -183,7 +211,7 @@ static void advance(struct elimination *e) {
     end_trimming(e);
     break;
   case ELIMINATION_REACHING:
-    if (!bits_test(e->join.log->summary.due_everywhere, e->goal)) {
+    if (!is_always_due(e, e->goal)) {
       begin(e, ELIMINATION_DROPPING, SWEEP_DROP, e->goal);
       break;
     }
