@@ -40,7 +40,7 @@ static void lead_or_fall_back(struct scheduler *sched, uint32_t task, double sec
     schedule_lead(sched, task, seconds);
   } else if (sched->checkpoint->write != NULL) {
     TASKS_SET(sched->tasks, task, first, 0);
-    plain_search_first(sched, task, NULL);
+    plain_search_first(sched, task);
   }
 }
 
@@ -112,7 +112,7 @@ static void resume_search(struct scheduler *sched, uint32_t task, enum plan_stag
   if (why != NULL)
     job_refuse(sched->job, why);
   else if (stage == PLAN_FIRST)
-    plain_search_first(sched, task, NULL);
+    plain_search_first(sched, task);
   else
     search_main(sched, task, 0);
 }

@@ -541,6 +541,8 @@ void attempt_close(struct attempt *a, struct variants *variants) {
     search_result_free(&a->result);
   for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
     witness_free(a->plan->loaded->budget, a->riders.witness[i]);
+  budget_free(a->plan->loaded->budget, BUDGET_OTHER, a->postponed.found.trail.event,
+              a->postponed.trail_bytes);
   invariant_view_close(a->riders.view);
   system_close(&a->system);
   replay_close(&a->replay);

@@ -19,7 +19,7 @@
 
 enum attempt_role {
   ATTEMPT_ANSWER,   /* it does not search, but holds a result that was found in another way */
-  ATTEMPT_RESTORED, /* it holds a result that was read from a checkpoint */
+  ATTEMPT_RESTORED, /* it holds that of an earlier search, as when read from a checkpoint */
   ATTEMPT_LEADING,  /* it shows its progress and writes checkpoints; others run in its pauses */
   ATTEMPT_NESTED,   /* it begins and ends in the leader's pauses, and may run beside it */
   ATTEMPT_ASIDE,    /* it searches a model that is derived from the job's, and has no task */
@@ -31,6 +31,13 @@ struct attempt_descent { /* a probe when its cost last doubled (schedule/probes.
   double bits;
   bool follows_clock;
   struct profile *profile; /* NULL if the probe adds to the variant's */
+};
+
+struct attempt_postponed {   /* the shortening of its counterexample (job/job_postponed.c) */
+  bool is_wanted;            /* the search does not shorten it */
+  struct search_error found; /* as it was found; the trail has no events once it is shortened */
+  size_t trail_bytes;
+  double replay_seconds;
 };
 
 struct attempt {
@@ -51,6 +58,7 @@ struct attempt {
   bool drops_fairness;       /* the search ignores --fairness */
   bool uses_closure;         /* it runs the stutter closure of the claim (ts/claim.h) */
   const struct claim *joint; /* if not NULL, it runs this in place of its first copy */
+  bool only_proves;          /* as in struct job_request */
   bool is_restricted;        /* it covers only some runs of the model (ts/restricted.h) */
   /* Set by attempt_open() and later calls. */
   struct system system;
@@ -70,6 +78,7 @@ struct attempt {
   bool is_unreduced;
   bool is_announced; /* its error was noted before the trail was shortened */
   bool is_spurious;  /* the trail does not replay */
+  struct attempt_postponed postponed;
   struct rerun rerun;
   /* What the search and the outcome point to. */
   struct outcome_run only_run; /* the outcome's one run, without --runs */

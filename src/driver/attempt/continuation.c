@@ -117,7 +117,8 @@ bool continuation_adopt(const struct attempt *a, struct search_result *r, bool s
                                          .first_property = a->search.first_property,
                                          .ignores_assertions = a->search.ignores_assertions,
                                          .keep_going = a->search.keep_going,
-                                         .shortens =
-                                             shortens && !a->plan->mode.skips_shortening};
+                                         .shares_shortening = a->search.shares_shortening,
+                                         .shortens = shortens && !a->postponed.is_wanted &&
+                                                     !a->plan->mode.skips_shortening};
   return search_adopt_trail(a->system.base, &options, r);
 }

@@ -18,9 +18,11 @@ struct job_request {
   enum plan_stage stage;
   enum attempt_role role;
   bool is_tentative; /* only a complete search or an error completes the task */
-  bool is_symbolic;  /* the attempt gets a result of the symbolic engine */
-  bool is_optional;  /* the task is not affected if it cannot begin */
-  double seconds;    /* its share of the time; 0: all that is left */
+  bool only_proves; /* for a tentative main search: it is sequential, and its errors are dropped
+                     */
+  bool is_symbolic; /* the attempt gets a result of the symbolic engine */
+  bool is_optional; /* the task is not affected if it cannot begin */
+  double seconds;   /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
   bool wants_more_ranks; /* set when a pause abandons the search to add ranks */
   /* job_run_begin() sets these two. A restored search has the partitions of its checkpoint, and
@@ -100,6 +102,12 @@ void job_distrust_abstraction(struct job *, const char *complaint);
 /* Takes ownership of the active attempt, which has finished. A decisive one completes its task;
  * any other is kept only if it is no probe, and is the main search or got furthest. */
 void job_keep(struct job *, struct attempt *, bool is_decisive);
+
+/* job_postponed.c */
+
+/* Shortens the counterexamples that have been kept as they were found, as far as this cost
+ * goes. Returns what it has spent. */
+uint64_t job_shorten_postponed(struct job *, uint64_t cost);
 
 /* job_search.c */
 

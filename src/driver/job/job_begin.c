@@ -185,7 +185,8 @@ void job_connect(struct job *job, struct attempt *a) {
   if (a->role == ATTEMPT_NESTED)
     return;
   search->disk = disk_of(job->plan, search);
-  search->store.may_sort = a->stage == PLAN_MAIN && !job->plan->o->is_for_spin &&
+  search->store.may_sort = a->stage == PLAN_MAIN && !a->only_proves &&
+                           !job->plan->o->is_for_spin &&
                            !may_be_lossy(job, tasks_of(&job->tasks, a));
   search->store.has_disk_fallback = has_disk_fallback(job->plan, search);
   search->sorted = note_sorted;
@@ -293,6 +294,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
   choose_joint(task, request, a);
   /* A cycle that will be searched for again is not worth shortening. */
   search->as_found |= a->drops_fairness || a->uses_closure || plan->mode.skips_shortening;
+  a->postponed.is_wanted = !search->as_found && job_may_postpone(job, a);
+  search->as_found |= a->postponed.is_wanted || a->only_proves;
   if (a->stage == PLAN_PROBE)
     stages_make_probe(search, request->siblings, request->seed);
   search->store.encodes &= !request->is_short;
@@ -328,6 +331,7 @@ static struct attempt *begin(struct job *job, const struct job_request *request,
                         .stage = request->stage,
                         .role = request->role,
                         .variant = variant,
+                        .only_proves = request->only_proves,
                         .division = {request->partitions, request->lenders},
                         .outcome = job->blank,
                         .numbered = {.rerun = job->rerun, .is_wanted = job->writes_trail}};
@@ -355,6 +359,34 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
       variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
   return variant != NULL ? begin(job, request, variant)
                          : job_fail(job, request, job->variants.status, job->variants.why);
+}
+
+struct attempt *job_begin_copy(struct job *job, struct job_request request,
+                               const struct attempt *from) {
+  request.partitions = from->search.parallel.partitions;
+  struct attempt *a = job_begin(job, &request, &from->variant->key);
+  if (a == NULL)
+    return NULL;
+  struct search_result original = from->result;
+  original.budget = a->result.budget; /* the copy may outlive the other's view */
+  original.error.trail.event = NULL;
+  original.trail_bytes = 0;
+  a->has_result = true;
+  if (!search_result_copy(&a->result, &original)) {
+    tasks_drop(&job->tasks, a);
+    return NULL;
+  }
+  if (a->system.product != NULL)
+    a->result.stats.deadlocks = 0; /* a product has none */
+  if (from->riders.exchanged != 0 || from->joint != NULL)
+    a->system.symmetry = from->system.symmetry; /* which the counts are about */
+  a->observers.survey.max = from->observers.survey.max;
+  a->search.order = from->search.order;
+  a->search.limit = from->search.limit;
+  a->outcome.evidence = from->outcome.evidence & ~(unsigned)GATE_REPLAYED;
+  a->outcome.order = from->outcome.order;
+  a->outcome.digits = from->outcome.digits;
+  return a;
 }
 
 struct attempt *job_begin_aside(struct job *job, struct variant *variant, const char *title,

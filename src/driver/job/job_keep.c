@@ -14,20 +14,33 @@
 /* Of the time that is left, for the replay without merging. The trail has yet to be written. */
 static const double COMPARING_PART = 0.25;
 
-/* A completed attempt that found the same error in the system (not in a claim), or NULL. */
+/* An attempt that was completed before, with the same error in the system (not in a claim); or
+ * NULL. */
 static const struct attempt *same_violation(const struct job_tasks *tasks,
                                             const struct attempt *a) {
   const struct search_error *error = &a->result.error;
+  const uint32_t rank = tasks_of(tasks, a)->is_done ? tasks_of(tasks, a)->rank : tasks->n_done;
   for (uint32_t i = 0; i < tasks->plan->n_tasks && judge_is_of_system(a->outcome.system, error);
        i++) {
     const struct attempt *b = tasks->at[i].is_done ? tasks->at[i].attempt : NULL;
-    if (b != NULL && attempt_has_trail(b) && b->result.error.kind == error->kind &&
+    if (b != NULL && tasks->at[i].rank < rank && attempt_has_trail(b) &&
+        b->result.error.kind == error->kind &&
         b->variant->loaded->observed == a->variant->loaded->observed &&
         b->result.error.index == error->index &&
         b->result.error.in_last_event == error->in_last_event)
       return b;
   }
   return NULL;
+}
+
+/* Makes the counterexample end where its error first shows. */
+static void trim(const struct plan *plan, struct attempt *a) {
+  const struct claim *claim = plan_claim(plan, a->task);
+  if (!plan->o->is_for_spin && (claim == NULL || claim->question == NULL) &&
+      judge_is_of_system(a->outcome.system, &a->result.error))
+    claim_end_blame(a->system.base, &a->result.error, a->n_merged > 0, plan->loaded->budget);
+  else
+    claim_end_trim(a->system.base, &a->result.error, plan->loaded->budget);
 }
 
 /* Writes the trail. An error that another task has found shares that task's file; violations
@@ -39,24 +52,18 @@ static void publish(struct job *job, struct attempt *a) {
                                      : job->writes_trail || plan->config->output.trail != NULL;
   const uint32_t number = attempt_task(a) + 1;
   const struct claim *claim = plan_claim(plan, a->task);
-  if (!plan->o->is_for_spin && (claim == NULL || claim->question == NULL) &&
-      judge_is_of_system(a->outcome.system, &a->result.error))
-    claim_end_blame(a->system.base, &a->result.error, a->n_merged > 0, plan->loaded->budget);
-  else
-    claim_end_trim(a->system.base, &a->result.error, plan->loaded->budget);
+  const bool is_first = job->tasks.violation == NULL || job->tasks.violation == a;
   const struct attempt *same = same_violation(&job->tasks, a);
   if (same != NULL)
     a->outcome.trail_file = same->outcome.trail_file;
-  if (same != NULL || (job->tasks.violation != NULL && !writes))
+  if (same != NULL || (!is_first && !writes))
     return;
   a->rerun = *job->rerun;
   if (suffix != NULL)
-    rerun_suffix(&a->rerun,
-                 job->tasks.violation == NULL
-                     ? suffix
-                     : arena_printf(plan->loaded->arena, "%s.property-%u", suffix, number));
-  else if (job->tasks.violation != NULL &&
-           !rerun_name(&a->rerun, claim == NULL ? NULL : claim->name, number))
+    rerun_suffix(&a->rerun, is_first ? suffix
+                                     : arena_printf(plan->loaded->arena, "%s.property-%u",
+                                                    suffix, number));
+  else if (!is_first && !rerun_name(&a->rerun, claim == NULL ? NULL : claim->name, number))
     return;
   if (writes)
     outputs_write_trail(plan, attempt_shown(a), a->system.base, &a->rerun, &a->outcome);
@@ -71,6 +78,7 @@ static bool confirm(struct job *job, struct attempt *a) {
     return false;
   if (a->result.verdict == SEARCH_VIOLATED && !a->is_unreduced)
     replay_prepare(&a->replay, a->result.error.trail.n_events);
+  job_postpone(a);
   job_shorten_found(job, a);
   const double began = clock_now();
   if (job->stop.deadline > 0)
@@ -83,11 +91,25 @@ static bool confirm(struct job *job, struct attempt *a) {
   }
   if (a->is_spurious)
     fprintf(job->plan->o->messages, "internal error: %s\n", a->outcome.reason);
+  a->postponed.replay_seconds = clock_now() - began;
   if (attempt_has_run(a))
-    job_shorten(job, a, clock_now() - began);
+    job_shorten(job, a, a->postponed.replay_seconds);
   if (attempt_has_trail(a))
-    publish(job, a);
+    trim(job->plan, a);
   return true;
+}
+
+/* A trail that has gone to no file, or to a pipe, is not written again. */
+void job_keep_shorter(struct job *job, struct attempt *a, const struct attempt *kept) {
+  const bool has_file = kept->outcome.trail_file != NULL;
+  if (!confirm(job, a) || !attempt_has_run(a) || a->outcome.verdict != kept->outcome.verdict) {
+    tasks_drop(&job->tasks, a);
+    return;
+  }
+  a->rerun = kept->rerun;
+  tasks_replace(&job->tasks, a);
+  if (has_file)
+    publish(job, a);
 }
 
 /* The main search is reported even if a plain one, whose events are cheaper, has done more
@@ -124,6 +146,8 @@ void job_keep(struct job *job, struct attempt *a, bool is_decisive) {
     tasks_discard(&job->tasks, attempt_task(a));
     is_decisive = confirm(job, a);
   }
+  if (is_decisive && attempt_has_trail(a))
+    publish(job, a);
   tasks_deactivate(&job->tasks, a);
   if (!is_decisive && (task->is_done || !is_better(a, task->attempt, is_cut))) {
     tasks_drop(&job->tasks, a);
@@ -178,6 +202,7 @@ static void write_witnesses(struct job *job) {
 
 void job_finish(struct job *job) {
   settle_errors(job);
+  job_shorten_postponed(job, UINT64_MAX);
   tasks_finish(&job->tasks);
   write_witnesses(job);
 }

@@ -47,7 +47,7 @@ static void divide(const struct job *job, struct job_request *request) {
     return;
   }
   if (partitions == 0 || job->tasks.at[request->task].effort.is_on_disk ||
-      (plan->is_automatic && !(leads && request->stage == PLAN_MAIN)))
+      (plan->is_automatic && !(leads && request->stage == PLAN_MAIN && !request->only_proves)))
     return;
   if (plan->ranks != NULL) {
     if (leads && !job->settings.is_tied)
@@ -125,7 +125,7 @@ static struct attempt *begin_shared(struct job *job, const struct job_request *r
  * checkpoints has to be saved from its start. */
 static struct attempt *const *slot_to_continue(const struct job *job,
                                                const struct job_request *request) {
-  if (request->role == ATTEMPT_NESTED)
+  if (request->is_tentative)
     return request->slot;
   const bool continues_turns = request->stage == PLAN_MAIN && request->partitions == 0 &&
                                job->checkpoint->write == NULL &&
@@ -224,7 +224,7 @@ bool job_run_begin(struct job *job, struct job_run *run) {
   struct attempt *a = take_suspended(job, request, &key);
   if (a == NULL && (a = begin_shared(job, request, &key)) == NULL)
     return false;
-  if (request->stage == PLAN_MAIN && leads)
+  if (request->stage == PLAN_MAIN && leads && !request->only_proves)
     retire_first(job);
   run->end = request->seconds > 0 ? clock_now() + request->seconds : job->stop.deadline;
   if (!set_pauses(job, request, a)) {
@@ -275,6 +275,8 @@ void job_run_search(struct job_run *run) {
 static bool is_decisive(const struct job_tasks *tasks, const struct job_request *request,
                         const struct attempt *a) {
   const struct search_result *r = &a->result;
+  if (request->only_proves && r->error.kind != SEARCH_NO_ERROR)
+    return false;
   /* With unmatched bytes, the main search may reach states that a complete probe has not. */
   if (request->stage == PLAN_PROBE && a->system.ts->stateful != NULL &&
       r->error.kind == SEARCH_NO_ERROR)
@@ -351,9 +353,12 @@ static void conclude(struct job *job, const struct job_request *request, struct 
   bool decides = is_decisive(&job->tasks, request, a);
   if (a->role == ATTEMPT_LEADING && a->result.ended_by == SEARCH_MEMORY)
     checkpoint_note_exhausted(job->checkpoint, &a->search);
-  if (decides && a->riders.view != NULL && a->result.limit != SEARCH_NO_LIMIT &&
+  /* On its own, each task may be reduced enough to stay within a limit, or be rid of the slow
+   * formula that has kept a first search from ending in its share of the time. */
+  const bool is_slow = a->stage == PLAN_FIRST && a->result.limit == SEARCH_TIME &&
+                       request->seconds > 0 && a->riders.all != 0;
+  if ((is_slow || (decides && a->riders.view != NULL)) && a->result.limit != SEARCH_NO_LIMIT &&
       a->result.error.kind == SEARCH_NO_ERROR) {
-    /* Each task may be reduced enough on its own to stay within the limit. */
     sharing_dissolve(&job->tasks, request->task, a->riders.all);
     decides = false;
   }

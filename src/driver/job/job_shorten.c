@@ -119,7 +119,7 @@ static void search_levels(struct job *job, struct attempt *a) {
   const uint64_t most =
       SETS_FACTOR * search_shortening_cost(job->costs.cost / SETS_FACTOR, n_events);
   const uint64_t earned = (uint64_t)LEVELS_COST * n_events;
-  attempt_allow(b, MIN_OF(earned, most), COST_WORK);
+  attempt_allow(b, MIN_OF(earned, most) / (1 + a->search.shares_shortening), COST_WORK);
   struct search_options *search = &b->search;
   search->order = (struct search_order_options){.kind = frontier_by_name("bfs")};
   search->limit.deep = (struct search_deep_limit){0};
@@ -168,8 +168,9 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
   struct symbolic *s = symbolic_open(l->ts, &options, l->budget);
   if (s == NULL)
     return;
-  const uint64_t cost =
-      SETS_FACTOR * search_shortening_cost(job->costs.cost / SETS_FACTOR, NEAR_TRAIL);
+  const uint64_t cost = SETS_FACTOR *
+                        search_shortening_cost(job->costs.cost / SETS_FACTOR, NEAR_TRAIL) /
+                        (1 + a->search.shares_shortening);
   const double end = clock_now() + seconds_for(cost);
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
   sets_work(&job->reporter, s, cost / SYMBOLIC_WORK_COST, end);

@@ -22,27 +22,10 @@
 /* Gives the task a copy of the carrier's result, which completes it if `is_decisive`. */
 static void copy_to(struct job *job, uint32_t task, const struct attempt *carrier,
                     bool is_decisive) {
-  const struct job_request request = {
-      .task = task, .stage = carrier->stage, .partitions = carrier->search.parallel.partitions};
-  struct attempt *a = job_begin(job, &request, &carrier->variant->key);
+  struct attempt *a =
+      job_begin_copy(job, (struct job_request){.task = task, .stage = carrier->stage}, carrier);
   if (a == NULL)
     return;
-  struct search_result original = carrier->result;
-  original.budget = a->result.budget; /* the copy may outlive the carrier's view */
-  a->has_result = true;
-  if (!search_result_copy(&a->result, &original)) {
-    tasks_drop(&job->tasks, a);
-    return;
-  }
-  if (a->system.product != NULL)
-    a->result.stats.deadlocks = 0; /* a product has none */
-  if (carrier->riders.exchanged != 0 || carrier->joint != NULL)
-    a->system.symmetry = carrier->system.symmetry; /* which the counts are about */
-  a->observers.survey.max = carrier->observers.survey.max;
-  a->search.order = carrier->search.order;
-  a->search.limit = carrier->search.limit;
-  a->outcome.evidence = carrier->outcome.evidence;
-  a->outcome.order = carrier->outcome.order;
   TASKS_SET(&job->tasks, task, is_unaudited, !job->plan->config->checks.audits);
   TASKS_SET(&job->tasks, task, is_shared, is_decisive && a->result.limit == SEARCH_NO_LIMIT);
   job_keep(job, a, is_decisive);

@@ -189,8 +189,8 @@ static void note_refuted(void *attempt, uint32_t i, const struct search_trail *t
   struct attempt *a = attempt;
   struct riders *r = &a->riders;
   r->refuted |= UINT64_C(1) << i;
-  if ((a->stage != PLAN_FIRST || a->role != ATTEMPT_LEADING) && trail->initial != TS_NONE &&
-      r->witness[i] == NULL && exchanged_claims(a) == NULL)
+  if ((a->stage != PLAN_FIRST || a->role != ATTEMPT_LEADING) && !a->only_proves &&
+      trail->initial != TS_NONE && r->witness[i] == NULL && exchanged_claims(a) == NULL)
     r->witness[i] = witness_of(a, trail, stats);
   if (a->role != ATTEMPT_NESTED) /* a checkpoint must know of it */
     sharing_collect(r->tasks, a);

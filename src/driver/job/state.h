@@ -52,6 +52,9 @@ struct attempt *job_fail(struct job *, const struct job_request *, int status, c
 
 /* job_begin.c */
 
+/* As job_begin(), with the variant and a copy of the result of another attempt, but no trail.
+ */
+struct attempt *job_begin_copy(struct job *, struct job_request, const struct attempt *);
 /* Two options of the request's search (search/options.h). */
 bool job_allows_lossy(const struct job *, const struct job_request *);
 uint64_t job_patience(const struct job *, const struct job_request *);
@@ -69,9 +72,20 @@ void job_distrust(struct job *, const struct attempt *, enum check_fact, const c
 
 /* job_keep.c */
 
+/* Judges an attempt that replaces `kept`, the answer to its task, and publishes its shorter
+ * counterexample. It takes ownership of the attempt, which must be the active one. */
+void job_keep_shorter(struct job *, struct attempt *, const struct attempt *kept);
 /* After the searches of the tasks: an open one whose search has found an error, but has not
  * counted all, is violated, and the trails to the goals of --reachable are written. */
 void job_finish(struct job *);
+
+/* job_postponed.c */
+
+/* True if a counterexample of the attempt is to be shortened after the other tasks' searches.
+ */
+bool job_may_postpone(const struct job *, const struct attempt *);
+/* For such an attempt, before it is judged: keeps a copy of its error, if it has one. */
+void job_postpone(struct attempt *);
 
 /* job_shorten.c */
 

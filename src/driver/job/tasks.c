@@ -81,6 +81,16 @@ void tasks_keep(struct job_tasks *tasks, struct attempt *a, bool is_decisive) {
     tasks->violation = a;
 }
 
+void tasks_replace(struct job_tasks *tasks, struct attempt *a) {
+  struct attempt *old = kept(tasks, attempt_task(a));
+  assert(tasks_of(tasks, a)->is_done && a->outcome.verdict == old->outcome.verdict);
+  tasks_deactivate(tasks, a);
+  writable(tasks, attempt_task(a))->attempt = a;
+  if (tasks->violation == old)
+    tasks->violation = a;
+  tasks_drop(tasks, old);
+}
+
 struct attempt *tasks_take(struct job_tasks *tasks, uint32_t task) {
   assert(!tasks->at[task].is_done);
   struct attempt *a = kept(tasks, task);
@@ -215,6 +225,10 @@ void tasks_doubt(struct job_tasks *tasks, uint32_t task, const char *why) {
   outcome_judge(&kept(tasks, task)->outcome);
 }
 
+void tasks_end_postponement(struct job_tasks *tasks, uint32_t task) {
+  kept(tasks, task)->postponed.found.trail.n_events = 0;
+}
+
 void tasks_forget_error(struct job_tasks *tasks, uint32_t task) {
   kept(tasks, task)->result.error.kind = SEARCH_NO_ERROR;
   kept(tasks, task)->result.error.trail.initial = TS_NONE;
@@ -299,6 +313,15 @@ uint32_t tasks_helped_shares(const struct job_tasks *tasks, uint32_t task) {
   for (uint32_t i = 0; i < plan->n_tasks && plan_is_for_queries(plan, &plan->task[task]); i++)
     shares += plan->task[i].query != NULL && tasks_is_open(tasks, i) ? 3 : 0;
   return shares;
+}
+
+/* The open tasks are mostly the last ones. */
+bool tasks_is_another_open(const struct job_tasks *tasks, uint32_t task, bool counts_implied) {
+  for (uint32_t i = tasks->plan->n_tasks; i-- > 0;)
+    if (i != task && (counts_implied || !tasks->plan->task[i].is_implied) &&
+        tasks_is_open(tasks, i))
+      return true;
+  return false;
 }
 
 uint32_t tasks_count_open(const struct job_tasks *tasks) {

@@ -107,6 +107,8 @@ bool tasks_is_open(const struct job_tasks *, uint32_t task);
 bool tasks_is_pending(const struct job_tasks *, uint32_t task);
 /* True if the task is a further copy in the joint claim of one that is pending. */
 bool tasks_is_joined(const struct job_tasks *, uint32_t task);
+/* True if one is open beside this task, which may be the implied one if that counts. */
+bool tasks_is_another_open(const struct job_tasks *, uint32_t task, bool counts_implied);
 uint32_t tasks_count_open(const struct job_tasks *);
 /* The shares of the time that the task's main search gets for helping other open tasks. */
 uint32_t tasks_helped_shares(const struct job_tasks *, uint32_t task);
@@ -123,6 +125,8 @@ void tasks_drop(struct job_tasks *, struct attempt *);
 void tasks_unwind(struct job_tasks *, const struct attempt *);
 /* Replaces the attempt of an open task, and completes the task if this one is decisive. */
 void tasks_keep(struct job_tasks *, struct attempt *, bool is_decisive);
+/* Replaces that of a done task by the active one, which has the same verdict. */
+void tasks_replace(struct job_tasks *, struct attempt *);
 /* Takes the attempt of an open task away. The caller then owns it. */
 struct attempt *tasks_take(struct job_tasks *, uint32_t task);
 /* Drops the attempt that has completed a task. */
@@ -158,6 +162,8 @@ void tasks_book(struct job_tasks *, uint32_t task, enum job_account, uint64_t ea
 
 /* Makes the result of the task's attempt inconclusive. */
 void tasks_doubt(struct job_tasks *, uint32_t task, const char *why);
+/* Notes that the counterexample of a done task is not to be shortened again. */
+void tasks_end_postponement(struct job_tasks *, uint32_t task);
 /* Removes the error from the result of a done task, for one that only answers a query. */
 void tasks_forget_error(struct job_tasks *, uint32_t task);
 /* Frees the product of a done task. Its outcome still names the claim. */

@@ -6,7 +6,8 @@
 
 enum { FROM_START = ACTIVITY_BEFORE | ACTIVITY_ROUND };
 
-static uint32_t vacuity_shares(const struct activity_slice *s) {
+/* For an activity that works for the whole job. */
+static uint32_t all_shares(const struct activity_slice *s) {
   return s->task == 0 ? activity_all_shares(s->tasks) : 0;
 }
 
@@ -15,7 +16,14 @@ static uint64_t run_vacuity(const struct activity_slice *s) {
   return ACTIVITY_ENDED;
 }
 
-static const struct activity activity_vacuity = {.shares = vacuity_shares, .run = run_vacuity};
+static const struct activity activity_vacuity = {.shares = all_shares, .run = run_vacuity};
+
+static uint64_t run_shortening(const struct activity_slice *s) {
+  return job_shorten_postponed(s->sched->job, s->cost);
+}
+
+static const struct activity activity_shortening = {.shares = all_shares,
+                                                    .run = run_shortening};
 
 const struct activity_row activities[] = {
     /* Either engine may be the better by far, so they get equal time. */
@@ -109,6 +117,12 @@ const struct activity_row activities[] = {
      .argument = SEARCH_SHUFFLED,
      .phases = ACTIVITY_SPARE,
      .weight = 0},
+
+    /* Counterexamples are shortened after the verdicts, unless those are long in coming. */
+    {.account = JOB_SHORTENING,
+     .activity = &activity_shortening,
+     .phases = ACTIVITY_ROUND,
+     .weight = 1.0 / 4},
 
     /* A warning may take as long again as the verdict. */
     {.account = JOB_VACUITY,

@@ -91,9 +91,8 @@ extern const struct activity activity_plain, activity_probe, activity_clock_prob
     activity_short_probes, activity_spare_probes, activity_turn, activity_symbolic,
     activity_answers, activity_solver, activity_walks;
 
-/* Runs a task's first search as the leader, and suspends it in *slot if that is not NULL and it
- * is worth continuing. False if it cannot continue. */
-bool plain_search_first(struct scheduler *, uint32_t task, struct attempt *const *slot);
+/* Runs a task's first search as the leader, in one piece. */
+void plain_search_first(struct scheduler *, uint32_t task);
 /* True if the task's probe cannot be nested, and runs between its first and its main search. */
 bool probes_come_first(const struct plan *, uint32_t task);
 

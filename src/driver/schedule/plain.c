@@ -3,7 +3,13 @@
  * It opens each task, and gives small models exact counts and shortest counterexamples. If it
  * is cut short, it continues in the rounds, to find the shallow errors that partial order
  * reduction reaches late.
+ *
+ * A first search has up to three instalments before its last. Two *glances* come before all
+ * longer searches, so that no property hides a shallow error of another. After the third, a
+ * short reduced search may prove the property. An error that this meets is left to the plain
+ * search.
  */
+#include "driver/checkpoint/checkpoint.h"
 #include "driver/job/sharing.h"
 #include "driver/schedule/activity.h"
 #include "driver/schedule/bounded.h"
@@ -20,6 +26,10 @@ enum {
    * properties do not take that long each, */
   LARGE_PART = 8,
   LARGE_STATES = 1000, /* and each gets this many states more, for its trivial errors */
+  GLANCE_STATES = 64,  /* of the first glance; the second has LARGE_STATES */
+  EARLY_PART = 5,      /* of a first search, before the reduced one is tried */
+  TRIAL_PART = 3,      /* of the states so far, for that trial */
+  ACTION_COST = 20000, /* of compiling the reduced model, for each action */
   /* It ends sooner if it takes more steps within atomic sequences than this, and this many for
    * each state. Their paths then mostly coincide, and the main search joins them. */
   ATOMIC_STEPS = 1 << 20,
@@ -38,7 +48,7 @@ static bool is_known_large(const struct job_tasks *tasks) {
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
     const struct job_task *task = &tasks->at[i];
     if (tasks->plan->task[i].claim == TS_NONE && task->is_done &&
-        task->attempt->outcome.verdict == OUTCOME_VERIFIED)
+        task->attempt->outcome.verdict == OUTCOME_VERIFIED && !task->attempt->only_proves)
       return false;
     is_large |= task->effort.first > 0;
   }
@@ -55,15 +65,16 @@ static uint64_t limit_for_soundness(const struct plan *p, uint32_t task, uint64_
   return MIN_OF(most, states);
 }
 
-static struct attempt_bounds first_bounds(const struct job_tasks *tasks, uint32_t task) {
+static struct attempt_bounds first_bounds(const struct job_tasks *tasks, uint32_t task,
+                                          uint64_t most) {
   const uint64_t all = tasks->plan->config->plan.first_states;
-  struct attempt_bounds b = {.states = all};
+  struct attempt_bounds b = {.states = MIN_OF(all, most)};
   if (!tasks->plan->is_automatic)
     return b;
   const uint64_t few = scale_threshold(FEW_STATES), each = scale_threshold(LARGE_STATES);
   const double whole = (double)FIRST_COST * (double)MAX_OF(all, few);
   if (is_known_large(tasks) && all > each)
-    b.states = each + (all - each) / LARGE_PART / tasks->plan->n_tasks;
+    b.states = MIN_OF(most, each + (all - each) / LARGE_PART / tasks->plan->n_tasks);
   const double part = (double)b.states / (double)all;
   b.states = net_plan_first_states(tasks->plan, &tasks->plan->task[task], b.states);
   b.states = limit_for_soundness(tasks->plan, task, b.states);
@@ -90,32 +101,49 @@ static void record_first(struct job_tasks *tasks, uint32_t task, struct job_spen
             spent.stored < tasks->plan->config->plan.first_states ? spent.stored : 0);
 }
 
-bool plain_search_first(struct scheduler *sched, uint32_t task, struct attempt *const *slot) {
+/* The first search of a rider that was not refuted would have been the same. */
+static void record_with_riders(struct job_tasks *tasks, uint32_t task, uint64_t riders,
+                               struct job_spent spent) {
+  record_first(tasks, task, spent);
+  riders = tasks->at[task].is_done ? 0 : sharing_remaining(tasks, task, riders);
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    if (riders >> i & 1)
+      record_first(tasks, sharing_task(tasks, task, i), spent);
+}
+
+/* An equal share of the time that is left; 0: all of it. */
+static double seconds_of(const struct scheduler *sched) {
+  if (sched->stop->deadline == 0 || sched->checkpoint->write != NULL ||
+      checkpoint_is_pending(sched->checkpoint) || sched->plan->queries.n > 0)
+    return 0;
+  const uint32_t open = tasks_count_open(sched->tasks);
+  return open > 1 ? stop_seconds_left(sched->stop) / open : 0;
+}
+
+/* Goes on until it has at most this many states. Returns the sum of all instalments. */
+static struct job_spent search_first(struct scheduler *sched, uint32_t task,
+                                     struct attempt *const *slot, uint64_t most) {
   assert(sched->tasks->leader == NULL);
-  const struct job_task *own = &sched->tasks->at[task];
+  const struct job_effort *effort = &sched->tasks->at[task].effort;
+  const struct attempt *before = slot != NULL ? *slot : NULL;
+  const uint64_t work = before != NULL ? before->result.work : 0;
+  const uint64_t cost = before != NULL ? effort->first_cost : 0;
   const struct job_request request = {.task = task,
                                       .stage = PLAN_FIRST,
                                       .role = ATTEMPT_LEADING,
-                                      .slot = continues(sched->tasks, task) ? slot : NULL};
-  const struct job_spent spent =
-      bounded_search(sched, request, first_bounds(sched->tasks, task));
-  record_first(sched->tasks, task, spent);
-  if (own->is_done)
-    return false;
-  /* The first search of a rider that was not refuted would have been the same. */
-  const uint64_t riders = sharing_remaining(sched->tasks, task, own->effort.riders);
-  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
-    if (riders >> i & 1)
-      record_first(sched->tasks, sharing_task(sched->tasks, task, i), spent);
-  return !spent.has_ended;
+                                      .seconds = seconds_of(sched),
+                                      .slot = slot};
+  struct attempt_bounds bounds = first_bounds(sched->tasks, task, most);
+  bounds.cost -= bounds.cost > 0 ? MIN_OF(cost, bounds.cost - 1) : 0;
+  struct job_spent spent = bounded_search(sched, request, bounds);
+  spent.work += work;
+  spent.cost += cost;
+  record_with_riders(sched->tasks, task, effort->riders, spent);
+  return spent;
 }
 
-/* The open tasks are mostly the last ones. */
-static bool is_another_open(const struct job_tasks *tasks, uint32_t task) {
-  for (uint32_t i = tasks->plan->n_tasks; i-- > 0;)
-    if (i != task && tasks_is_open(tasks, i))
-      return true;
-  return false;
+void plain_search_first(struct scheduler *sched, uint32_t task) {
+  search_first(sched, task, NULL, UINT64_MAX);
 }
 
 /* A single task needs a first search only if something else follows it. */
@@ -123,10 +151,66 @@ static bool needs_first(const struct job_tasks *tasks, uint32_t task) {
   const struct job_task *own = &tasks->at[task];
   return plan_allows_restart(tasks->plan) && tasks_is_pending(tasks, task) &&
          own->effort.first == 0 &&
-         (is_another_open(tasks, task) || tasks_reduces(tasks, task) ||
+         (tasks_is_another_open(tasks, task, true) || tasks_reduces(tasks, task) ||
           probes_come_first(tasks->plan, task) ||
           net_plan_shortcuts(tasks->plan, &tasks->plan->task[task]) != 0 ||
           (tasks->plan->is_automatic && own->partitions > 0));
+}
+
+/* ---- instalments ---- */
+
+/* A checkpoint holds one search, from its start. */
+static bool has_instalments(const struct scheduler *sched) {
+  return sched->checkpoint->write == NULL && sched->checkpoint->resume == NULL &&
+         sched->plan->queries.n == 0 && plan_allows_nesting(sched->plan);
+}
+
+/* Where an instalment is suspended. With other methods than the plan's, each begins afresh. */
+static struct attempt *const *slot_of(const struct job_tasks *tasks, uint32_t task) {
+  return stages_may_probe(tasks->plan, &tasks->plan->task[task])
+             ? &tasks->at[task].suspended[JOB_PLAIN]
+             : NULL;
+}
+
+static void glance_at_all(struct scheduler *sched, uint64_t states) {
+  struct job_tasks *tasks = sched->tasks;
+  if (states >= sched->plan->config->plan.first_states || tasks_count_open(tasks) < 2)
+    return;
+  for (uint32_t i = 0; i < sched->plan->n_tasks; i++)
+    if (needs_first(tasks, i))
+      search_first(sched, i, slot_of(tasks, i), states);
+  for (uint32_t i = 0; i < sched->plan->n_tasks; i++)
+    TASKS_SET(tasks, i, first, 0);
+}
+
+/* --plan-after asks for the plain search up to its limit. */
+static bool may_try_reduced(const struct scheduler *sched, uint32_t task) {
+  const struct plan *plan = sched->plan;
+  return plan->config->plan.first_states == scale_threshold(FEW_STATES) &&
+         loaded_is_compiled(plan->loaded) && tasks_reduces(sched->tasks, task) &&
+         slot_of(sched->tasks, task) != NULL && !is_known_large(sched->tasks);
+}
+
+/* There is no trial if compiling for it takes longer than the rest of the plain search. */
+static void try_reduced(struct scheduler *sched, uint32_t task) {
+  struct job_tasks *tasks = sched->tasks;
+  const uint64_t states = sched->plan->config->plan.first_states / EARLY_PART + 1;
+  const struct job_spent spent = search_first(sched, task, slot_of(tasks, task), states - 1);
+  const uint64_t riders = tasks->at[task].effort.riders;
+  const uint64_t compiling = ACTION_COST * (uint64_t)sched->plan->loaded->ts->shape->n_actions;
+  const struct job_request request = {.task = task,
+                                      .stage = PLAN_MAIN,
+                                      .role = ATTEMPT_LEADING,
+                                      .only_proves = true,
+                                      .is_optional = true,
+                                      .seconds = seconds_of(sched)};
+  if (tasks_is_pending(tasks, task) && !spent.has_ended &&
+      scale_threshold(compiling) < (EARLY_PART - 1) * spent.cost)
+    bounded_search(
+        sched, request,
+        (struct attempt_bounds){.states = states / TRIAL_PART + 1, .cost = spent.cost});
+  if (tasks_is_pending(tasks, task))
+    record_with_riders(tasks, task, riders, (struct job_spent){.cost = spent.cost});
 }
 
 /* ---- the activity ---- */
@@ -140,9 +224,24 @@ static uint32_t shares(const struct activity_slice *s) {
 }
 
 static uint64_t open_task(const struct activity_slice *s) {
-  if (stop_has_kept_waiting(s->sched->stop))
-    reporter_announce(s->sched->reporter);
-  return plain_search_first(s->sched, s->task, s->slot) ? 0 : ACTIVITY_ENDED;
+  struct scheduler *sched = s->sched;
+  const bool is_divided = has_instalments(sched), goes_on = continues(s->tasks, s->task);
+  if (is_divided && !sched->has_glanced) {
+    sched->has_glanced = true;
+    glance_at_all(sched, scale_threshold(GLANCE_STATES));
+    glance_at_all(sched, scale_threshold(LARGE_STATES));
+  }
+  if (stop_has_kept_waiting(sched->stop))
+    reporter_announce(sched->reporter);
+  if (is_divided && tasks_is_pending(s->tasks, s->task) && may_try_reduced(sched, s->task))
+    try_reduced(sched, s->task);
+  if (!tasks_is_pending(s->tasks, s->task))
+    return ACTIVITY_ENDED;
+  const struct job_spent spent =
+      search_first(sched, s->task, goes_on || *s->slot != NULL ? s->slot : NULL, UINT64_MAX);
+  if (!goes_on)
+    tasks_discard_stage(s->tasks, s->task, PLAN_FIRST);
+  return spent.has_ended || s->tasks->at[s->task].is_done ? ACTIVITY_ENDED : 0;
 }
 
 /* It ends for good within an expansion that takes much more than its slice. */

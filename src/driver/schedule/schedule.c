@@ -86,10 +86,29 @@ static uint64_t cost_so_far(const struct leader *l) {
   return search_cost(a->system.ts->shape, &stats, l->work);
 }
 
+/* When overtime begins; 0: not at present. There is none while each waiting task has a spare
+ * core. An activity that works between its slices may not be updated in overtime, so it keeps
+ * half of that time. */
+static double start_of_overtime(const struct leader *l) {
+  const struct scheduler *sched = l->sched;
+  if (l->overtime == 0 || (l->has_rounds && slices_serve_all_waiting(sched)))
+    return 0;
+  return cores_wanted(sched) == 0 ? l->overtime : (l->overtime + sched->stop->deadline) / 2;
+}
+
+static bool is_overtime(const struct leader *l) {
+  if (l->overtime == 0 || clock_now() < l->overtime)
+    return false;
+  const double start = start_of_overtime(l);
+  return start > 0 && clock_now() >= start;
+}
+
 static struct leader_position position_of(const struct leader *l) {
   const double rate = (double)cost_so_far(l) / (double)(l->work > 0 ? l->work : 1);
-  return (struct leader_position){
-      .work = l->work, .latest = effort_of(l)->next_round, .rate = rate};
+  return (struct leader_position){.work = l->work,
+                                  .latest = effort_of(l)->next_round,
+                                  .rate = rate,
+                                  .overtime = start_of_overtime(l)};
 }
 
 /* A leader that had no first search is left alone until it has outgrown one. */
@@ -168,20 +187,9 @@ static void plan_ahead(struct leader *l) {
       MIN_OF(MIN_OF(effort_of(l)->next_round, watch), MIN_OF(spare, slices_next_due(sched)));
 }
 
-/* There is none while each waiting task has a spare core. An activity that works between its
- * slices may not be updated in overtime, so it keeps half of that time. */
-static bool is_overtime(const struct leader *l) {
-  const struct scheduler *sched = l->sched;
-  if (l->overtime == 0 || clock_now() < l->overtime)
-    return false;
-  if (l->has_rounds && slices_serve_all_waiting(sched))
-    return false;
-  return cores_wanted(sched) == 0 || clock_now() >= (l->overtime + sched->stop->deadline) / 2;
-}
-
 static void hold_overtime(struct leader *l) {
-  const struct leader_position at = position_of(l);
   l->overtime = 0;
+  const struct leader_position at = position_of(l);
   slices_collect(l->sched, UINT64_MAX);
   rounds_hold(l->sched, (struct round){.phase = ACTIVITY_OVERTIME, .at = &at});
   slices_collect(l->sched, UINT64_MAX);

@@ -183,6 +183,8 @@ static bool run_search(const struct activity_row *row, struct activity_slice s,
                                      : cores_for_slices(sched->cores, false) > 0 &&
                                            beside_suits(sched, s.task, row->account);
   struct bounded search = {.run.request = {.task = s.task, .role = ATTEMPT_NESTED}};
+  if (at->overtime > 0) /* its cost does not tell how slow a formula is */
+    search.run.request.seconds = search_seconds_until(at->overtime);
   if ((s.phase == ACTIVITY_SPARE && !is_beside) || !row->activity->choose(&s, &search) ||
       beside_uses_slot(sched->beside, search.run.request.slot))
     return false;

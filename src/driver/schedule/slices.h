@@ -15,6 +15,7 @@ struct leader_position {
   uint64_t work;
   uint64_t latest; /* the work at which a slice that starts now is due at the latest */
   double rate;     /* the cost of a unit of work, along the leader's critical path */
+  double overtime; /* the time by which a slice must end, for the waiting tasks; 0: none */
 };
 
 /* Runs or queues the slice, and charges the row's account. `at` is NULL if no task leads.

@@ -74,6 +74,10 @@ uint64_t search_shortening_cost(uint64_t searched, uint32_t n_events) {
   return MAX_OF(searched / COST_PART, needed);
 }
 
+static uint64_t own_share(const struct shorten *d, uint64_t cost) {
+  return cost / (1 + d->search->options->shares_shortening);
+}
+
 /* The cost of the exploration from the initial state. Only a lasso that is too long to read
  * makes the user wait. */
 static uint64_t lasso_cost(const struct shorten *d) {
@@ -81,7 +85,7 @@ static uint64_t lasso_cost(const struct shorten *d) {
   const uint64_t earned = (uint64_t)LASSO_EVENT_COST * d->trail->n_events;
   const uint64_t share = LASSO_FACTOR * d->searched;
   const uint64_t limit = MAX_OF(share, MIN_LASSO_LIMIT);
-  return earned <= usual ? usual : MIN_OF(earned, limit);
+  return own_share(d, earned <= usual ? usual : MIN_OF(earned, limit));
 }
 
 /* What is left also shrinks with the trail. */
@@ -339,12 +343,12 @@ void search_shorten_trail(struct search *s) {
   const uint64_t cost = search_shortening_cost(searched, trail->n_events);
   struct shorten d = {.search = s,
                       .searched = searched,
-                      .cost_left = cost,
                       .trail = trail,
                       .plain = s->shape->n_marks == 1 && !search_needs_fair_cycle(s)};
+  d.cost_left = MAX_OF(own_share(&d, cost), MIN_COST / 2);
   if (trail->n_cycle == 0 && !affords_replay(&d))
     return;
-  if (cost >= NOTICED_COST && searched >= MIN_COST && s->options->found != NULL)
+  if (d.cost_left >= NOTICED_COST && searched >= MIN_COST && s->options->found != NULL)
     s->options->found(s->options->context, s->shape, trail->n_events);
   const size_t events = trail->n_events * sizeof *d.event;
   const struct guard_stop outer =

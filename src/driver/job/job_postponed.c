@@ -1,0 +1,97 @@
+/* job_postponed.c - shortens counterexamples later, while other properties are open. See job.h
+ * and state.h.
+ *
+ * Such a counterexample is first replayed and written as it was found. Later, a second attempt
+ * takes the result and a copy of the trail from before the replay, shortens that, and replaces
+ * the first attempt. So a limit that ends the shortening loses nothing.
+ */
+#include "driver/job/state.h"
+
+#include "driver/attempt/continuation.h"
+
+#include "base/clock.h"
+#include "search/frontier/frontier.h"
+
+/* The first counterexample gets the whole effort. The others share this many times as much. */
+enum { OTHER_SHARES = 2 };
+static const double GRACE_SECONDS = 0.25; /* after a time limit or a signal, for all of them */
+
+/* A checkpoint holds a result as it is, and the memory of C code belongs to one search. */
+bool job_may_postpone(const struct job *job, const struct attempt *a) {
+  const struct plan *plan = job->plan;
+  const struct config_limits *limits = &plan->config->limits;
+  return loaded_is_compiled(plan->loaded) && plan->loaded->ts->memory == NULL &&
+         plan_allows_nesting(plan) && job->checkpoint->write == NULL && !limits->keeps_going &&
+         !limits->fails_fast && a->role != ATTEMPT_FOLLOWING &&
+         !tasks_of(&job->tasks, a)->is_done &&
+         tasks_is_another_open(&job->tasks, attempt_task(a), false);
+}
+
+static bool may_have_detours(const struct attempt *a) {
+  const struct search_result *r = &a->result;
+  return a->search.shortens || r->error.trail.n_cycle > 0 || r->stats.por.revisits > 0 ||
+         (r->stats.sets.is_used
+              ? !r->stats.sets.is_shortest
+              : a->plan->is_automatic && !(a->search.order.kind->traits & FRONTIER_SHORTEST));
+}
+
+void job_postpone(struct attempt *a) {
+  const struct search_error *error = &a->result.error;
+  struct search_result copy = {.budget = a->plan->loaded->budget, .error = *error};
+  copy.error.trail = (struct search_trail){0};
+  if (a->postponed.is_wanted && a->result.verdict == SEARCH_VIOLATED &&
+      error->trail.n_events > 0 && error->trail.initial != TS_NONE && a->paths.n == 0 &&
+      may_have_detours(a) && continuation_prepend(&copy, &error->trail)) {
+    a->postponed.found = copy.error;
+    a->postponed.trail_bytes = copy.trail_bytes;
+  }
+}
+
+static void shorten(struct job *job, const struct attempt *kept, uint32_t sharers) {
+  const struct job_request request = {.task = attempt_task(kept),
+                                      .stage = kept->stage,
+                                      .role = kept->role == ATTEMPT_ANSWER ? ATTEMPT_ANSWER
+                                                                           : ATTEMPT_RESTORED,
+                                      .is_symbolic = kept->result.stats.sets.is_used,
+                                      .is_optional = true};
+  struct attempt *a = job_begin_copy(job, request, kept);
+  if (a == NULL)
+    return;
+  a->result.error = kept->postponed.found;
+  a->result.error.trail = (struct search_trail){0};
+  a->search.shortens = kept->search.shortens;
+  a->search.shares_shortening = sharers;
+  a->search.limit.seconds = stop_seconds_left(&job->stop);
+  a->is_announced = sharers > 0;
+  if (!a->search.as_found && continuation_prepend(&a->result, &kept->postponed.found.trail) &&
+      continuation_adopt(a, &a->result, true))
+    job_keep_shorter(job, a, kept);
+  else
+    tasks_drop(&job->tasks, a);
+}
+
+uint64_t job_shorten_postponed(struct job *job, uint64_t cost) {
+  const struct job_tasks *tasks = &job->tasks;
+  uint32_t n = 0;
+  uint64_t spent = 0;
+  double end = 0;
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
+    n += tasks->at[i].is_done && tasks->at[i].attempt->postponed.found.trail.n_events > 0;
+  for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
+    const struct attempt *a = tasks->at[i].attempt;
+    if (!tasks->at[i].is_done || a->postponed.found.trail.n_events == 0 || !attempt_has_run(a))
+      continue;
+    const uint32_t sharers = a == tasks->violation ? 0 : (n - 1) / OTHER_SHARES;
+    const uint64_t next =
+        search_shortening_cost(job->costs.cost, a->postponed.found.trail.n_events) /
+        (1 + sharers);
+    if (end == 0 && stop_is_due(&job->stop))
+      end = clock_now() + GRACE_SECONDS;
+    if (next > cost - spent || (end > 0 && clock_now() + a->postponed.replay_seconds > end))
+      continue;
+    spent += next;
+    shorten(job, a, sharers);
+    tasks_end_postponement(&job->tasks, i);
+  }
+  return spent;
+}
