@@ -290,9 +290,11 @@ struct search_options {
   const bool *hiding;      /* by fault: it counts in stats.hiding_errors; or NULL */
   uint64_t max_errors;     /* with keep_going: stop after that many; 0: no limit */
   struct search_trail_options trails;
-  bool parents;               /* bfs: keep what counterexamples need (1.3 bytes per state) */
-  bool as_found;              /* no counterexample is shortened */
-  bool shortens;              /* also shorten a counterexample without a cycle */
+  bool parents;  /* bfs: keep what counterexamples need (1.3 bytes per state) */
+  bool as_found; /* no counterexample is shortened */
+  bool shortens; /* also shorten a counterexample without a cycle */
+  uint32_t
+      short_enough; /* a trail without a cycle is only sliced, if that leaves so few events */
   uint32_t shares_shortening; /* with so many other counterexamples, it divides that effort */
   struct disk disk;           /* it may lack a folder; its cap is only for the store `sorted` */
   uint64_t earlier_cost; /* the cost of earlier searches, which earns shortening more time */

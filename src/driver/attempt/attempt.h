@@ -38,6 +38,7 @@ struct attempt_postponed {   /* the shortening of its counterexample (job/job_po
   struct search_error found; /* as it was found; the trail has no events once it is shortened */
   size_t trail_bytes;
   double replay_seconds;
+  bool has_tried_sets;
 };
 
 struct attempt {

@@ -117,6 +117,7 @@ bool continuation_adopt(const struct attempt *a, struct search_result *r, bool s
                                          .first_property = a->search.first_property,
                                          .ignores_assertions = a->search.ignores_assertions,
                                          .keep_going = a->search.keep_going,
+                                         .short_enough = a->search.short_enough,
                                          .shares_shortening = a->search.shares_shortening,
                                          .shortens = shortens && !a->postponed.is_wanted &&
                                                      !a->plan->mode.skips_shortening};

@@ -294,8 +294,8 @@ static void choose_methods(struct job *job, const struct job_request *request,
   choose_joint(task, request, a);
   /* A cycle that will be searched for again is not worth shortening. */
   search->as_found |= a->drops_fairness || a->uses_closure || plan->mode.skips_shortening;
-  a->postponed.is_wanted = !search->as_found && job_may_postpone(job, a);
-  search->as_found |= a->postponed.is_wanted || a->only_proves;
+  search->as_found |= a->only_proves;
+  job_choose_postponement(job, a);
   if (a->stage == PLAN_PROBE)
     stages_make_probe(search, request->siblings, request->seed);
   search->store.encodes &= !request->is_short;

@@ -1,9 +1,11 @@
-/* job_postponed.c - shortens counterexamples later, while other properties are open. See job.h
- * and state.h.
+/* job_postponed.c - shortens counterexamples after they have been published. See job.h and
+ * state.h.
  *
- * Such a counterexample is first replayed and written as it was found. Later, a second attempt
- * takes the result and a copy of the trail from before the replay, shortens that, and replaces
- * the first attempt. So a limit that ends the shortening loses nothing.
+ * While other properties are open, a counterexample is replayed and written as it was found.
+ * Otherwise it is only sliced, if the symbolic engine may then find a shortest one. For the
+ * rest of the shortening, a second attempt takes the result and a copy of the trail from before
+ * the replay, shortens that, and replaces the first attempt. So a limit that ends the
+ * shortening loses nothing.
  */
 #include "driver/job/state.h"
 
@@ -14,17 +16,24 @@
 
 /* The first counterexample gets the whole effort. The others share this many times as much. */
 enum { OTHER_SHARES = 2 };
+enum {
+  SLICED_TRAIL = 300
+}; /* events; the symbolic engine comes first for a trail up to this */
 static const double GRACE_SECONDS = 0.25; /* after a time limit or a signal, for all of them */
 
 /* A checkpoint holds a result as it is, and the memory of C code belongs to one search. */
-bool job_may_postpone(const struct job *job, const struct attempt *a) {
+void job_choose_postponement(const struct job *job, struct attempt *a) {
   const struct plan *plan = job->plan;
   const struct config_limits *limits = &plan->config->limits;
-  return loaded_is_compiled(plan->loaded) && plan->loaded->ts->memory == NULL &&
-         plan_allows_nesting(plan) && job->checkpoint->write == NULL && !limits->keeps_going &&
-         !limits->fails_fast && a->role != ATTEMPT_FOLLOWING &&
-         !tasks_of(&job->tasks, a)->is_done &&
-         tasks_is_another_open(&job->tasks, attempt_task(a), false);
+  if (a->search.as_found || !loaded_is_compiled(plan->loaded) ||
+      plan->loaded->ts->memory != NULL || !plan_allows_nesting(plan) ||
+      job->checkpoint->write != NULL || limits->keeps_going || limits->fails_fast ||
+      a->role == ATTEMPT_FOLLOWING || tasks_of(&job->tasks, a)->is_done)
+    return;
+  if (tasks_is_another_open(&job->tasks, attempt_task(a), false))
+    a->search.as_found = a->postponed.is_wanted = true;
+  else if (stages_may_use_sets(plan))
+    a->search.short_enough = SLICED_TRAIL;
 }
 
 static bool may_have_detours(const struct attempt *a) {
@@ -39,9 +48,12 @@ void job_postpone(struct attempt *a) {
   const struct search_error *error = &a->result.error;
   struct search_result copy = {.budget = a->plan->loaded->budget, .error = *error};
   copy.error.trail = (struct search_trail){0};
-  if (a->postponed.is_wanted && a->result.verdict == SEARCH_VIOLATED &&
-      error->trail.n_events > 0 && error->trail.initial != TS_NONE && a->paths.n == 0 &&
-      may_have_detours(a) && continuation_prepend(&copy, &error->trail)) {
+  const bool is_left =
+      a->postponed.is_wanted ||
+      (error->trail.n_cycle == 0 && error->trail.n_events <= a->search.short_enough);
+  if (is_left && a->result.verdict == SEARCH_VIOLATED && error->trail.n_events > 0 &&
+      error->trail.initial != TS_NONE && a->paths.n == 0 && may_have_detours(a) &&
+      continuation_prepend(&copy, &error->trail)) {
     a->postponed.found = copy.error;
     a->postponed.trail_bytes = copy.trail_bytes;
   }
@@ -62,7 +74,8 @@ static void shorten(struct job *job, const struct attempt *kept, uint32_t sharer
   a->search.shortens = kept->search.shortens;
   a->search.shares_shortening = sharers;
   a->search.limit.seconds = stop_seconds_left(&job->stop);
-  a->is_announced = sharers > 0;
+  a->is_announced = kept->is_announced || sharers > 0;
+  a->postponed.has_tried_sets = kept->postponed.has_tried_sets;
   if (!a->search.as_found && continuation_prepend(&a->result, &kept->postponed.found.trail) &&
       continuation_adopt(a, &a->result, true))
     job_keep_shorter(job, a, kept);

@@ -21,7 +21,7 @@
 
 enum {
   SHORT_TRAIL = 16, /* so few events are read before the engine has started */
-  NEAR_TRAIL = 20,  /* a longer one gets no more time: the engine finds a near error or none */
+  NEAR_TRAIL = 22,  /* a longer one gets no more time: the engine finds a near error or none */
   SETS_FACTOR = 4,  /* times search_shortening_cost(), a lower bound on the time */
   /* The explicit search may have this cost for each event of the trail, up to the same limit.
    * So only a trail that is too long to read makes the user wait. */
@@ -175,9 +175,12 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
   sets_work(&job->reporter, s, cost / SYMBOLIC_WORK_COST, end);
   const struct symbolic_answer *answer = &symbolic_report(s)->answer[options.n_questions - 1];
-  if (answer->verdict == SYMBOLIC_FAILS && answer->paths.n == 0 &&
-      answer->path.n_events < a->result.error.trail.n_events)
+  const bool has_shortest = answer->verdict == SYMBOLIC_FAILS && answer->paths.n == 0;
+  if (has_shortest && answer->path.n_events < a->result.error.trail.n_events)
     take_path(a, v, answer->path);
+  if (has_shortest && a->result.error.trail.n_events <= answer->path.n_events + 1)
+    a->postponed.found.trail.n_events = 0;
+  a->postponed.has_tried_sets = true;
   symbolic_close(s);
 }
 
@@ -185,15 +188,15 @@ static bool suits_sets(const struct plan *plan, const struct attempt *a) {
   const struct claim *claim = plan_claim(plan, a->task);
   const struct search_result *r = &a->result;
   return r->error.trail.n_events > SHORT_TRAIL && r->error.trail.n_cycle == 0 &&
-         !r->stats.sets.is_used && a->search.shortens && stages_may_use_sets(plan) &&
-         loaded_is_compiled(plan->loaded) &&
+         !r->stats.sets.is_used && !a->postponed.has_tried_sets && a->search.shortens &&
+         stages_may_use_sets(plan) && loaded_is_compiled(plan->loaded) &&
          (claim == NULL || sets_is_invariant(a->outcome.system, claim));
 }
 
 /* ---- a judged attempt ---- */
 
 static void try_each(struct job *job, struct attempt *a) {
-  if (a->replay.lift.group != NULL &&
+  if (a->replay.lift.group != NULL && a->postponed.found.trail.n_events == 0 &&
       (a->search.shortens || a->result.error.trail.n_cycle > 0) && has_time(&job->stop, a))
     shorten_again(a);
   struct variant *v =

@@ -81,10 +81,9 @@ void job_finish(struct job *);
 
 /* job_postponed.c */
 
-/* True if a counterexample of the attempt is to be shortened after the other tasks' searches.
- */
-bool job_may_postpone(const struct job *, const struct attempt *);
-/* For such an attempt, before it is judged: keeps a copy of its error, if it has one. */
+/* Sets how much of the shortening the attempt's search leaves for later. */
+void job_choose_postponement(const struct job *, struct attempt *);
+/* Before the attempt is judged: keeps a copy of its error, if some is left. */
 void job_postpone(struct attempt *);
 
 /* job_shorten.c */

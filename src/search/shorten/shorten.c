@@ -31,8 +31,9 @@ enum {
   COST_PART = 10,
   MIN_COST = 20000000,      /* a cost that a user does not notice */
   NOTICED_COST = 100000000, /* a cost that a user notices */
-  /* A long trail is useless as it is. It may have this much for each event, up to a limit. */
-  EVENT_COST = 3000000,
+  /* A short trail is easy to read, and a long one useless. So it may have this much times the
+   * square of its length, up to a limit. */
+  PAIR_COST = 80000,
   MAX_EVENTS = 40,
   /* The exploration from the initial state may have this much for each event of a lasso, up to
    * this many times the cost of the searches. */
@@ -70,7 +71,7 @@ static bool open_around(struct shorten *d, uint64_t max_cost) {
 }
 
 uint64_t search_shortening_cost(uint64_t searched, uint32_t n_events) {
-  const uint64_t needed = MIN_COST + (uint64_t)EVENT_COST * MIN_OF(n_events, MAX_EVENTS);
+  const uint64_t n = MIN_OF(n_events, MAX_EVENTS), needed = MIN_COST / 2 + PAIR_COST * n * n;
   return MAX_OF(searched / COST_PART, needed);
 }
 
@@ -309,6 +310,8 @@ static void shorten(struct shorten *d) {
        d->cost_left >= MIN_COST / 4 && !worker_is_overdue(d->search->worker);) {
     slice(d);
     before = trail->n_events;
+    if (trail->n_cycle == 0 && before <= d->search->options->short_enough)
+      break;
     memset(skip, 0xFF, actions);
     for (uint32_t i = 0; i < trail->n_events; i++)
       bits_clear(skip, trail->event[i].action);
