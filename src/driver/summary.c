@@ -27,7 +27,7 @@ static enum search_limit limit_of(const struct job_stop *stop, const struct job_
 
 /* A parallel search may find its error in the round in which it is abandoned. */
 static enum search_limit why_abandoned(const struct job *job, const struct job_task *task) {
-  if (tasks_count_open(&job->tasks) == 0 && job->plan->queries.n > 0)
+  if (job->plan->queries.n > 0 && tasks_count_open(&job->tasks) == 0)
     return SEARCH_ANSWERED;
   const bool has_ended = task->is_done && task->attempt->result.error.kind != SEARCH_NO_ERROR &&
                          !job->plan->config->limits.keeps_going;

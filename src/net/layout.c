@@ -71,6 +71,7 @@ static void find_units(struct layout_builder *l) {
     uint64_t tokens = 0;
     if (l->taken[i] || l->net->place[i].initial != 1)
       continue;
+    arena_poll(l->net->arena);
     uint32_t n = conserve_find(l->search, i, &goal, &place, &tokens);
     if (n > 1 && tokens == 1)
       make_unit(l, place, n);
@@ -95,6 +96,7 @@ static uint32_t *find_bounds(struct layout_builder *l) {
       uint64_t tokens = 0;
       if (l->taken[i] || bound[i] != UINT32_MAX)
         continue;
+      arena_poll(net->arena);
       uint32_t n = conserve_find(l->search, i, &goal, &set, &tokens);
       for (uint32_t k = 0; k < n; k++) {
         if (!l->taken[set[k]] && bound[set[k]] == UINT32_MAX)

@@ -116,7 +116,7 @@ static double seconds_of(const struct scheduler *sched) {
   if (sched->stop->deadline == 0 || sched->checkpoint->write != NULL ||
       checkpoint_is_pending(sched->checkpoint) || sched->plan->queries.n > 0)
     return 0;
-  const uint32_t open = tasks_count_open(sched->tasks);
+  const uint32_t open = sched->plan->n_tasks - sched->tasks->n_done;
   return open > 1 ? stop_seconds_left(sched->stop) / open : 0;
 }
 

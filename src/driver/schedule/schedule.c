@@ -15,6 +15,7 @@
 #include "driver/schedule/cpu.h"
 #include "driver/schedule/rounds.h"
 #include "driver/schedule/waiting.h"
+#include "driver/symbolic/session.h"
 
 #include "base/bits.h"
 #include "base/clock.h"
@@ -219,6 +220,8 @@ static void work_in_pause(struct leader *l) {
   reporter_announce(sched->reporter);
   if (l->work >= l->due)
     plan_ahead(l);
+  else if (sched->sets->state != SETS_UNTRIED && !sets_is_forced("last"))
+    slices_collect_errors(sched); /* the engines have raced, so results need not repeat */
   cores_update(sched);
   l->run.request.wants_more_ranks = wants_more_ranks(l);
   if (is_overtime(l))

@@ -139,6 +139,13 @@ void slices_collect(struct scheduler *sched, uint64_t work) {
   }
 }
 
+void slices_collect_errors(struct scheduler *sched) {
+  for (struct beside *b = sched->beside; b != NULL; b = b->next)
+    if (beside_wait(b, 0) && b->search.run.attempt->result.error.kind != SEARCH_NO_ERROR)
+      b->due = 0;
+  slices_collect(sched, 0);
+}
+
 /* Takes the slices as they finish, until at most this many are left. */
 static void collect_until(struct scheduler *sched, uint32_t most) {
   for (cancel_needless(sched); beside_count(sched->beside) > most; cancel_needless(sched)) {

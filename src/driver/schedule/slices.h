@@ -27,6 +27,8 @@ bool slices_run(const struct activity_row *, const struct activity_slice *,
 uint64_t slices_next_due(const struct scheduler *);
 /* Hands the results of those that are due at this work to the job. */
 void slices_collect(struct scheduler *, uint64_t work);
+/* Likewise for those that have found an error, whenever they are due. */
+void slices_collect_errors(struct scheduler *);
 /* Cancels those of a task, which may be TS_NONE for all. */
 void slices_cancel(struct scheduler *, uint32_t task);
 /* Likewise, but leaves those that have found an error to be collected. */

@@ -48,12 +48,16 @@ static void add_count(struct list *list, uint32_t n, const char *what) {
   fprintf(list->out, "%s %s%s", number_grouped(n).at, what, number_plural(n));
 }
 
-/* Whether a search was made for the claim or, with `or_planned`, was to be made. */
+/* Whether a search was made for the claim or, with `or_planned`, was to be made. Among many
+ * answers, its own is near its number. */
 static bool was_searched(const struct outcome *run, const struct claim *claim,
                          bool or_planned) {
-  for (uint32_t i = 0; i < run->n_claims; i++)
-    if (run->claim[i].name != NULL && strcmp(run->claim[i].name, claim->name) == 0)
-      return or_planned || !run->claim[i].is_unsearched;
+  const uint32_t number = (uint32_t)(claim - run->system->claim);
+  for (uint32_t i = 0; i < run->n_claims; i++) {
+    const struct outcome_claim *answer = &run->claim[(number + i) % run->n_claims];
+    if (answer->name != NULL && strcmp(answer->name, claim->name) == 0)
+      return or_planned || !answer->is_unsearched;
+  }
   return false;
 }
 

@@ -215,6 +215,10 @@ static enum dd_status search(struct racer *x) {
     racers_end(r, SYMBOLIC_POOR);
     return DD_FINE;
   }
+  if (r->options->is_tentative)
+    x->space->d.max_edges = x == ranking_favourite(r) && ranking_is_outpaced(x)
+                                ? RACER_WIDE_IF_OUTPACED
+                                : RACER_WIDE;
   enum dd_status status = racer_advance(x, lap);
   if (status == DD_FINE && detect_stall(x))
     return DD_NO_MEMORY;

@@ -10,10 +10,7 @@
 
 enum {
   STEP_WORK = 1 << 17,
-  COUNT_FACTOR = 32, /* work between two counts, per node that the last one met */
-  /* A level with more values than this is a wide counter, on which each new value costs a copy
-   * of all others. An explicit search does better. */
-  TENTATIVE_EDGES = 4096,
+  COUNT_FACTOR = 32,    /* work between two counts, per node that the last one met */
   INLINE_LEVELS = 1500, /* the stack of a worker in Chromium holds about 2,500 */
   /* After the first time, the set is sifted when its nodes or the work have grown by these
      factors. */
@@ -123,7 +120,7 @@ static enum dd_status open_space(struct racer *x, struct state_view *view,
   struct space *s = x->space;
   const struct diagrams d = {.budget = r->budget,
                              .n_levels = x->n_levels,
-                             .max_edges = r->options->is_tentative ? TENTATIVE_EDGES : DD_MAX,
+                             .max_edges = r->options->is_tentative ? RACER_WIDE : DD_MAX,
                              .stop = &x->stop,
                              .collects_always = r->options->collects_always,
                              .is_eager = r->options->is_eager,

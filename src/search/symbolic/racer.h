@@ -10,6 +10,11 @@
 
 #include "search/symbolic/state.h"
 
+/* A level with more values than this is a wide counter, on which each new value costs a copy of
+ * all others, so a tentative race ends. The lower limit holds once an explicit search is
+ * faster. */
+enum { RACER_WIDE = 4096, RACER_WIDE_IF_OUTPACED = 1024 };
+
 /* ---- the lock ---- */
 
 void racer_unlock(struct racer *);

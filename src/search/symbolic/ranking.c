@@ -17,6 +17,7 @@ enum {
    * lower penalty. If none overtakes it, a tentative race ends: it is unlikely to finish. But
    * it goes on while a state costs the explicit search even more. */
   JUDGED_LAP = 1 << 23,
+  EARLY_PART = 8, /* of that lap, from which a racer is compared with the explicit search */
   WORK_PER_STATE = 16,
   POOR_PENALTY = 12,
   STALLED_WORK =
@@ -111,6 +112,12 @@ static const struct racer *next_racer(const struct race *r, const struct racer *
     }
   }
   return next;
+}
+
+bool ranking_is_outpaced(const struct racer *x) {
+  const uint64_t rival = atomic_load(&x->race->rival_work);
+  return rival > 0 && ranking_lap(x) > JUDGED_LAP / EARLY_PART &&
+         work_per_state(x) > (double)rival;
 }
 
 bool ranking_should_give_up(const struct racer *x) {

@@ -28,6 +28,8 @@ const struct racer *ranking_favourite(const struct race *);
 /* The exact racer in RACER_SEARCHING that has the lowest score and an incomplete set; or NULL.
  */
 struct racer *ranking_worst(struct race *);
+/* True if the explicit search finds states faster than this racer has so far. */
+bool ranking_is_outpaced(const struct racer *);
 /* True if it is the favourite, makes poor progress, and all others have had their chance. */
 bool ranking_should_give_up(const struct racer *);
 
