@@ -238,6 +238,26 @@ static void choose_joint(const struct job_task *task, const struct job_request *
   a->search.as_found = true;
 }
 
+/* Sets how much of the shortening is left to job_postponed.c. A checkpoint holds a result as it
+ * is, and the memory of C code belongs to one search. */
+static void choose_shortening(const struct job *job, struct attempt *a) {
+  enum { SLICED_TRAIL = 300 }; /* events; up to this, the symbolic engine comes first */
+  const struct plan *plan = job->plan;
+  const struct config_limits *limits = &plan->config->limits;
+  /* A cycle that will be searched for again is not worth shortening. */
+  a->search.as_found |=
+      a->drops_fairness || a->uses_closure || a->only_proves || plan->mode.skips_shortening;
+  if (a->search.as_found || !loaded_is_compiled(plan->loaded) ||
+      plan->loaded->ts->memory != NULL || !plan_allows_nesting(plan) ||
+      job->checkpoint->write != NULL || limits->keeps_going || limits->fails_fast ||
+      a->role == ATTEMPT_FOLLOWING || tasks_of(&job->tasks, a)->is_done)
+    return;
+  if (tasks_is_another_open(&job->tasks, attempt_task(a), false))
+    a->search.as_found = a->postponed.is_wanted = true;
+  else if (stages_may_use_sets(plan))
+    a->search.short_enough = SLICED_TRAIL;
+}
+
 /* Sets the search options for the attempt's stage. */
 static void choose_methods(struct job *job, const struct job_request *request,
                            struct attempt *a) {
@@ -292,10 +312,7 @@ static void choose_methods(struct job *job, const struct job_request *request,
     search->fairness = methods.fairness;
   }
   choose_joint(task, request, a);
-  /* A cycle that will be searched for again is not worth shortening. */
-  search->as_found |= a->drops_fairness || a->uses_closure || plan->mode.skips_shortening;
-  search->as_found |= a->only_proves;
-  job_choose_postponement(job, a);
+  choose_shortening(job, a);
   if (a->stage == PLAN_PROBE)
     stages_make_probe(search, request->siblings, request->seed);
   search->store.encodes &= !request->is_short;

@@ -78,7 +78,6 @@ static bool confirm(struct job *job, struct attempt *a) {
     return false;
   if (a->result.verdict == SEARCH_VIOLATED && !a->is_unreduced)
     replay_prepare(&a->replay, a->result.error.trail.n_events);
-  job_postpone(a);
   job_shorten_found(job, a);
   const double began = clock_now();
   if (job->stop.deadline > 0)
@@ -102,7 +101,8 @@ static bool confirm(struct job *job, struct attempt *a) {
 /* A trail that has gone to no file, or to a pipe, is not written again. */
 void job_keep_shorter(struct job *job, struct attempt *a, const struct attempt *kept) {
   const bool has_file = kept->outcome.trail_file != NULL;
-  if (!confirm(job, a) || !attempt_has_run(a) || a->outcome.verdict != kept->outcome.verdict) {
+  if (!confirm(job, a) || !attempt_has_run(a) || a->outcome.verdict != kept->outcome.verdict ||
+      a->result.error.trail.n_events >= kept->result.error.trail.n_events) {
     tasks_drop(&job->tasks, a);
     return;
   }
@@ -202,7 +202,6 @@ static void write_witnesses(struct job *job) {
 
 void job_finish(struct job *job) {
   settle_errors(job);
-  job_shorten_postponed(job, UINT64_MAX);
   tasks_finish(&job->tasks);
   write_witnesses(job);
 }

@@ -12,52 +12,10 @@
 #include "driver/attempt/continuation.h"
 
 #include "base/clock.h"
-#include "search/frontier/frontier.h"
 
 /* The first counterexample gets the whole effort. The others share this many times as much. */
 enum { OTHER_SHARES = 2 };
-enum {
-  SLICED_TRAIL = 300
-}; /* events; the symbolic engine comes first for a trail up to this */
 static const double GRACE_SECONDS = 0.25; /* after a time limit or a signal, for all of them */
-
-/* A checkpoint holds a result as it is, and the memory of C code belongs to one search. */
-void job_choose_postponement(const struct job *job, struct attempt *a) {
-  const struct plan *plan = job->plan;
-  const struct config_limits *limits = &plan->config->limits;
-  if (a->search.as_found || !loaded_is_compiled(plan->loaded) ||
-      plan->loaded->ts->memory != NULL || !plan_allows_nesting(plan) ||
-      job->checkpoint->write != NULL || limits->keeps_going || limits->fails_fast ||
-      a->role == ATTEMPT_FOLLOWING || tasks_of(&job->tasks, a)->is_done)
-    return;
-  if (tasks_is_another_open(&job->tasks, attempt_task(a), false))
-    a->search.as_found = a->postponed.is_wanted = true;
-  else if (stages_may_use_sets(plan))
-    a->search.short_enough = SLICED_TRAIL;
-}
-
-static bool may_have_detours(const struct attempt *a) {
-  const struct search_result *r = &a->result;
-  return a->search.shortens || r->error.trail.n_cycle > 0 || r->stats.por.revisits > 0 ||
-         (r->stats.sets.is_used
-              ? !r->stats.sets.is_shortest
-              : a->plan->is_automatic && !(a->search.order.kind->traits & FRONTIER_SHORTEST));
-}
-
-void job_postpone(struct attempt *a) {
-  const struct search_error *error = &a->result.error;
-  struct search_result copy = {.budget = a->plan->loaded->budget, .error = *error};
-  copy.error.trail = (struct search_trail){0};
-  const bool is_left =
-      a->postponed.is_wanted ||
-      (error->trail.n_cycle == 0 && error->trail.n_events <= a->search.short_enough);
-  if (is_left && a->result.verdict == SEARCH_VIOLATED && error->trail.n_events > 0 &&
-      error->trail.initial != TS_NONE && a->paths.n == 0 && may_have_detours(a) &&
-      continuation_prepend(&copy, &error->trail)) {
-    a->postponed.found = copy.error;
-    a->postponed.trail_bytes = copy.trail_bytes;
-  }
-}
 
 static void shorten(struct job *job, const struct attempt *kept, uint32_t sharers) {
   const struct job_request request = {.task = attempt_task(kept),

@@ -144,10 +144,34 @@ static void search_levels(struct job *job, struct attempt *a) {
   budget_free(r.budget, BUDGET_OTHER, r.error.trail.event, r.trail_bytes);
 }
 
+static bool may_have_detours(const struct attempt *a) {
+  const struct search_result *r = &a->result;
+  return a->search.shortens || r->error.trail.n_cycle > 0 || r->stats.por.revisits > 0 ||
+         (r->stats.sets.is_used
+              ? !r->stats.sets.is_shortest
+              : a->plan->is_automatic && !(a->search.order.kind->traits & FRONTIER_SHORTEST));
+}
+
+static void keep_for_later(struct attempt *a) {
+  const struct search_error *error = &a->result.error;
+  struct search_result copy = {.budget = a->plan->loaded->budget, .error = *error};
+  copy.error.trail = (struct search_trail){0};
+  const bool is_left =
+      a->postponed.is_wanted ||
+      (error->trail.n_cycle == 0 && error->trail.n_events <= a->search.short_enough);
+  if (is_left && a->result.verdict == SEARCH_VIOLATED && error->trail.n_events > 0 &&
+      error->trail.initial != TS_NONE && a->paths.n == 0 && may_have_detours(a) &&
+      continuation_prepend(&copy, &error->trail)) {
+    a->postponed.found = copy.error;
+    a->postponed.trail_bytes = copy.trail_bytes;
+  }
+}
+
 void job_shorten_found(struct job *job, struct attempt *a) {
   if (job->plan->is_automatic && !a->search.as_found && suits_levels(job->plan, a) &&
       has_time(&job->stop, a))
     search_levels(job, a);
+  keep_for_later(a);
 }
 
 /* ---- the symbolic engine ---- */

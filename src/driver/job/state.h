@@ -79,17 +79,11 @@ void job_keep_shorter(struct job *, struct attempt *, const struct attempt *kept
  * counted all, is violated, and the trails to the goals of --reachable are written. */
 void job_finish(struct job *);
 
-/* job_postponed.c */
-
-/* Sets how much of the shortening the attempt's search leaves for later. */
-void job_choose_postponement(const struct job *, struct attempt *);
-/* Before the attempt is judged: keeps a copy of its error, if some is left. */
-void job_postpone(struct attempt *);
-
 /* job_shorten.c */
 
 /* Under the automatic plan, searches breadth-first for a trail to replace a long one. Call it
- * before judging, which takes time for each event. */
+ * before judging, which takes time for each event. It also keeps the error for job_postponed.c.
+ */
 void job_shorten_found(struct job *, struct attempt *);
 /* Tries to shorten the trail of a judged attempt, under the automatic plan. It leaves time for
  * the output, in proportion to the time that the trail took to replay. */

@@ -4,10 +4,9 @@
  * is cut short, it continues in the rounds, to find the shallow errors that partial order
  * reduction reaches late.
  *
- * A first search has up to three instalments before its last. Two *glances* come before all
- * longer searches, so that no property hides a shallow error of another. After the third, a
- * short reduced search may prove the property. An error that this meets is left to the plain
- * search.
+ * A first search has up to three instalments. The *glance* comes before the longer searches of
+ * all tasks, so that no property hides a shallow error of another. After the second, a short
+ * reduced search may prove the property. An error that this meets is left to the plain search.
  */
 #include "driver/checkpoint/checkpoint.h"
 #include "driver/job/sharing.h"
@@ -26,7 +25,6 @@ enum {
    * properties do not take that long each, */
   LARGE_PART = 8,
   LARGE_STATES = 1000, /* and each gets this many states more, for its trivial errors */
-  GLANCE_STATES = 64,  /* of the first glance; the second has LARGE_STATES */
   EARLY_PART = 5,      /* of a first search, before the reduced one is tried */
   TRIAL_PART = 3,      /* of the states so far, for that trial */
   ACTION_COST = 20000, /* of compiling the reduced model, for each action */
@@ -75,7 +73,8 @@ static struct attempt_bounds first_bounds(const struct job_tasks *tasks, uint32_
   const double whole = (double)FIRST_COST * (double)MAX_OF(all, few);
   if (is_known_large(tasks) && all > each)
     b.states = MIN_OF(most, each + (all - each) / LARGE_PART / tasks->plan->n_tasks);
-  const double part = (double)b.states / (double)all;
+  /* Up to the trial of the reduced search, a model with slow steps has the whole cost. */
+  const double part = most == all / EARLY_PART ? 1 : (double)b.states / (double)all;
   b.states = net_plan_first_states(tasks->plan, &tasks->plan->task[task], b.states);
   b.states = limit_for_soundness(tasks->plan, task, b.states);
   b.cost = whole * part < 0x1p63 ? (uint64_t)(whole * part) : 0;
@@ -113,8 +112,9 @@ static void record_with_riders(struct job_tasks *tasks, uint32_t task, uint64_t 
 
 /* An equal share of the time that is left; 0: all of it. */
 static double seconds_of(const struct scheduler *sched) {
-  if (sched->stop->deadline == 0 || sched->checkpoint->write != NULL ||
-      checkpoint_is_pending(sched->checkpoint) || sched->plan->queries.n > 0)
+  if (sched->stop->deadline == 0 || stop_is_due(sched->stop) ||
+      sched->checkpoint->write != NULL || checkpoint_is_pending(sched->checkpoint) ||
+      sched->plan->queries.n > 0)
     return 0;
   const uint32_t open = sched->plan->n_tasks - sched->tasks->n_done;
   return open > 1 ? stop_seconds_left(sched->stop) / open : 0;
@@ -172,8 +172,10 @@ static struct attempt *const *slot_of(const struct job_tasks *tasks, uint32_t ta
              : NULL;
 }
 
-static void glance_at_all(struct scheduler *sched, uint64_t states) {
+static void glance_at_all(struct scheduler *sched) {
+  const uint64_t states = scale_threshold(LARGE_STATES);
   struct job_tasks *tasks = sched->tasks;
+  sched->has_glanced = true;
   if (states >= sched->plan->config->plan.first_states || tasks_count_open(tasks) < 2)
     return;
   for (uint32_t i = 0; i < sched->plan->n_tasks; i++)
@@ -187,15 +189,16 @@ static void glance_at_all(struct scheduler *sched, uint64_t states) {
 static bool may_try_reduced(const struct scheduler *sched, uint32_t task) {
   const struct plan *plan = sched->plan;
   return plan->config->plan.first_states == scale_threshold(FEW_STATES) &&
-         loaded_is_compiled(plan->loaded) && tasks_reduces(sched->tasks, task) &&
-         slot_of(sched->tasks, task) != NULL && !is_known_large(sched->tasks);
+         plan->config->plan.first_states >= EARLY_PART && loaded_is_compiled(plan->loaded) &&
+         tasks_reduces(sched->tasks, task) && slot_of(sched->tasks, task) != NULL &&
+         !is_known_large(sched->tasks);
 }
 
 /* There is no trial if compiling for it takes longer than the rest of the plain search. */
 static void try_reduced(struct scheduler *sched, uint32_t task) {
   struct job_tasks *tasks = sched->tasks;
-  const uint64_t states = sched->plan->config->plan.first_states / EARLY_PART + 1;
-  const struct job_spent spent = search_first(sched, task, slot_of(tasks, task), states - 1);
+  const uint64_t states = sched->plan->config->plan.first_states / EARLY_PART;
+  const struct job_spent spent = search_first(sched, task, slot_of(tasks, task), states);
   const uint64_t riders = tasks->at[task].effort.riders;
   const uint64_t compiling = ACTION_COST * (uint64_t)sched->plan->loaded->ts->shape->n_actions;
   const struct job_request request = {.task = task,
@@ -204,7 +207,7 @@ static void try_reduced(struct scheduler *sched, uint32_t task) {
                                       .only_proves = true,
                                       .is_optional = true,
                                       .seconds = seconds_of(sched)};
-  if (tasks_is_pending(tasks, task) && !spent.has_ended &&
+  if (tasks_is_pending(tasks, task) && !spent.has_ended && spent.stored >= states &&
       scale_threshold(compiling) < (EARLY_PART - 1) * spent.cost)
     bounded_search(
         sched, request,
@@ -226,11 +229,8 @@ static uint32_t shares(const struct activity_slice *s) {
 static uint64_t open_task(const struct activity_slice *s) {
   struct scheduler *sched = s->sched;
   const bool is_divided = has_instalments(sched), goes_on = continues(s->tasks, s->task);
-  if (is_divided && !sched->has_glanced) {
-    sched->has_glanced = true;
-    glance_at_all(sched, scale_threshold(GLANCE_STATES));
-    glance_at_all(sched, scale_threshold(LARGE_STATES));
-  }
+  if (is_divided && !sched->has_glanced)
+    glance_at_all(sched);
   if (stop_has_kept_waiting(sched->stop))
     reporter_announce(sched->reporter);
   if (is_divided && tasks_is_pending(s->tasks, s->task) && may_try_reduced(sched, s->task))

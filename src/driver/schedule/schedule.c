@@ -43,6 +43,9 @@ void schedule_finish(struct scheduler *sched) {
   assert(sched->tasks->active == NULL && sched->beside == NULL);
   tasks_discard_all(sched->tasks);
   cores_finish(sched);
+  cpu_charge(&sched->cpu, JOB_SHORTENING);
+  job_shorten_postponed(sched->job, UINT64_MAX);
+  cpu_charge(&sched->cpu, JOB_OTHER);
   assert(sched->sets->engine == NULL);
   assert(tasks_check(sched->tasks) == NULL && session_check(sched->sets) == NULL);
 }

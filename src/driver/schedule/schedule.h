@@ -11,7 +11,8 @@ void schedule_search_first(struct scheduler *);
 /* Runs the task's main search as the leader; `seconds` as in struct job_request. No slice
  * outlasts it. */
 void schedule_lead(struct scheduler *, uint32_t task, double seconds);
-/* Ends the activities after the last main search. */
+/* Ends the activities after the last main search, and shortens the counterexamples that wait.
+ */
 void schedule_finish(struct scheduler *);
 /* Runs the activities that need the verdict. */
 void schedule_test_vacuity(struct scheduler *);

@@ -40,7 +40,7 @@ struct scheduler {
   struct cpu cpu;
   struct beside *beside; /* the slices on other threads (beside.h), or NULL */
   struct sets_timing timing;
-  bool has_glanced;     /* each task has had its shortest searches (plain.c) */
+  bool has_glanced;     /* each task has had its shortest search (plain.c) */
   uint64_t level_width; /* the states of a level of the leader, at its last round */
 };
 

@@ -191,7 +191,7 @@ static bool run_search(const struct activity_row *row, struct activity_slice s,
                                            beside_suits(sched, s.task, row->account);
   struct bounded search = {.run.request = {.task = s.task, .role = ATTEMPT_NESTED}};
   if (at->overtime > 0) /* its cost does not tell how slow a formula is */
-    search.run.request.seconds = search_seconds_until(at->overtime);
+    search.run.request.seconds = MAX_OF(at->overtime - clock_now(), WAIT_SECONDS);
   if ((s.phase == ACTIVITY_SPARE && !is_beside) || !row->activity->choose(&s, &search) ||
       beside_uses_slot(sched->beside, search.run.request.slot))
     return false;

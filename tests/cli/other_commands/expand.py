@@ -160,8 +160,8 @@ def check_refusals(t):
             ("byte x; init { atomic { L: x++; if :: x < 3 -> goto L :: else fi } }", "its own atomic sequence")):
         done = t.error("expand", t.file("m.pml", text), says=says)
         assert done.stdout == "" and "m.pml:" in done.stderr
-    t.file("m.pml", "byte x[3000]; init { skip } ltl p { [] unchanged(x) }")
-    assert t.error("expand", "m.pml", says="the result would be invalid: this expression has too many").stdout == ""
+    t.file("m.pml", "byte x[60000]; init { skip } ltl p { [] unchanged(x) }")
+    assert t.error("expand", "m.pml", says="the result would be invalid: the model has more than").stdout == ""
     t.error("expand", str(Path(t.source, "models", "leader.dve")), says="only Promela models")
 
 

@@ -101,7 +101,7 @@ def check_each_activity_can_answer_beside_the_leader(t):
         on_cores(t, 8, CAIRN_WINNER=winner)
         answer = t.check("m.pml", *EXPLICIT, "--force", status=1)
         assert answer["plan"]["stage"] == "probe", answer["plan"]
-        assert activities(answer) - {"plain", "main", "other", "vacuity"} == {winner}, answer
+        assert activities(answer) - {"plain", "main", "other", "vacuity", "shortening"} == {winner}, answer
         t.run("trail", "m.pml", "m.trail")
 
 

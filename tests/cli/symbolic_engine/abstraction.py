@@ -32,7 +32,7 @@ def check_one_core_starts_the_engine_before_the_leader(t):
     for way in ("", "inline"):
         t.environment["CAIRN_SYMBOLIC"] = way
         answer = t.check(str(INPUTS / "houses-share-taps.pml"))
-        assert answer["engine"] == "symbolic" and answer["totals"]["searches"] == 2, answer["totals"]
+        assert answer["engine"] == "symbolic" and answer["totals"]["searches"] == 3, answer["totals"]  # with the trial
 
 
 @huge
