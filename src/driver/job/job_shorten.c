@@ -21,7 +21,7 @@
 
 enum {
   SHORT_TRAIL = 16, /* so few events are read before the engine has started */
-  NEAR_TRAIL = 22,  /* a longer one gets no more time: the engine finds a near error or none */
+  NEAR_TRAIL = 26,  /* a longer one gets no more time: the engine finds a near error or none */
   SETS_FACTOR = 4,  /* times search_shortening_cost(), a lower bound on the time */
   /* The explicit search may have this cost for each event of the trail, up to the same limit.
    * So only a trail that is too long to read makes the user wait. */

@@ -93,6 +93,8 @@ extern const struct activity activity_plain, activity_probe, activity_clock_prob
 
 /* Runs a task's first search as the leader, in one piece. */
 void plain_search_first(struct scheduler *, uint32_t task);
+/* Starts the symbolic engine, if it has a core and each open task has had a first search. */
+void sets_start_beside(struct scheduler *);
 /* True if the task's probe cannot be nested, and runs between its first and its main search. */
 bool probes_come_first(const struct plan *, uint32_t task);
 

@@ -26,8 +26,8 @@ enum {
   LARGE_PART = 8,
   LARGE_STATES = 1000, /* and each gets this many states more, for its trivial errors */
   EARLY_PART = 5,      /* of a first search, before the reduced one is tried */
-  TRIAL_PART = 3,      /* of the states so far, for that trial */
-  ACTION_COST = 20000, /* of compiling the reduced model, for each action */
+  TRIAL_PART = 4,      /* of the states so far, for that trial */
+  ACTION_COST = 40000, /* of compiling the reduced model, for each action */
   /* It ends sooner if it takes more steps within atomic sequences than this, and this many for
    * each state. Their paths then mostly coincide, and the main search joins them. */
   ATOMIC_STEPS = 1 << 20,
@@ -194,7 +194,8 @@ static bool may_try_reduced(const struct scheduler *sched, uint32_t task) {
          !is_known_large(sched->tasks);
 }
 
-/* There is no trial if compiling for it takes longer than the rest of the plain search. */
+/* There is no trial if compiling for it takes longer than the rest of the plain search. The
+ * symbolic engine works meanwhile, but its answers wait for the end of that search. */
 static void try_reduced(struct scheduler *sched, uint32_t task) {
   struct job_tasks *tasks = sched->tasks;
   const uint64_t states = sched->plan->config->plan.first_states / EARLY_PART;
@@ -207,8 +208,11 @@ static void try_reduced(struct scheduler *sched, uint32_t task) {
                                       .only_proves = true,
                                       .is_optional = true,
                                       .seconds = seconds_of(sched)};
-  if (tasks_is_pending(tasks, task) && !spent.has_ended && spent.stored >= states &&
-      scale_threshold(compiling) < (EARLY_PART - 1) * spent.cost)
+  const bool is_large =
+      tasks_is_pending(tasks, task) && !spent.has_ended && spent.stored >= states;
+  if (is_large)
+    sets_start_beside(sched);
+  if (is_large && scale_threshold(compiling) < (EARLY_PART - 1) * spent.cost)
     bounded_search(
         sched, request,
         (struct attempt_bounds){.states = states / TRIAL_PART + 1, .cost = spent.cost});

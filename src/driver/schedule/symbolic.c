@@ -7,6 +7,7 @@
  */
 #include "driver/config/scale.h"
 #include "driver/schedule/activity.h"
+#include "driver/schedule/cores.h"
 #include "driver/schedule/cpu.h"
 #include "driver/symbolic/session.h"
 
@@ -268,7 +269,7 @@ static bool is_resumed(const struct job_sets *sets) {
 
 /* It need not wait until the leader is prepared. For a net's queries, one first search is
  * enough, since walks and the solver take seconds. But on one core, these come first. */
-static bool starts_early(const struct job_tasks *tasks) {
+static bool starts_early(const struct job_tasks *tasks, uint64_t least_cost) {
   const struct plan *plan = tasks->plan;
   uint64_t cost = 0;
   if (!has_own_core(plan) && loaded_net(plan->loaded) != NULL)
@@ -281,7 +282,17 @@ static bool starts_early(const struct job_tasks *tasks) {
       return false;
     cost += tasks_is_pending(tasks, i) ? effort->first_cost : 0;
   }
-  return cost >= scale_threshold(SPARE_START_COST) && stages_may_use_sets(plan);
+  return cost >= scale_threshold(least_cost) && stages_may_use_sets(plan);
+}
+
+void sets_start_beside(struct scheduler *sched) {
+  if (sched->sets->state != SETS_UNTRIED || !has_own_core(sched->plan) ||
+      sets_is_forced("first") || !starts_early(sched->tasks, 0))
+    return;
+  begin(sched);
+  if (is_under_way(sched->sets))
+    go_on_beside(sched);
+  cores_assign(sched);
 }
 
 static bool is_short_of_memory(const struct plan *plan) {
@@ -378,7 +389,7 @@ static void update(struct scheduler *sched) {
     return;
   }
   if (sched->sets->state == SETS_UNTRIED &&
-      (is_resumed(sched->sets) || starts_early(sched->tasks))) {
+      (is_resumed(sched->sets) || starts_early(sched->tasks, SPARE_START_COST))) {
     begin(sched);
     if (!has_own_core(sched->plan))
       work_for(sched, scale_threshold(EARLY_SLICE));
