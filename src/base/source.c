@@ -258,10 +258,12 @@ static uint32_t whole_characters(const char *text, uint32_t length) {
 const char *source_squeeze(struct arena *arena, struct span span, uint32_t width) {
   if (span.source == NULL || span.begin >= span.end || span.begin >= span.source->length)
     return arena_text(arena, "", 0);
-  const uint32_t stop = MIN_OF(span.end, span.source->length);
-  const char *end = span.source->text + stop;
-  const uint32_t max = MIN_OF(stop - span.begin, width);
-  char *out = arena_alloc(arena, (size_t)max + sizeof "…" + 1);
+  const uint32_t max = MIN_OF(MIN_OF(span.end, span.source->length) - span.begin, width);
+  return source_squeeze_into(arena_alloc(arena, (size_t)max + sizeof "…" + 1), span, width);
+}
+
+const char *source_squeeze_into(char *out, struct span span, uint32_t width) {
+  const char *end = span.source->text + MIN_OF(span.end, span.source->length);
   uint32_t n = 0;
   bool quoted = false;
   for (const char *at = skip_blank(span.source->text + span.begin, end); at < end;) {

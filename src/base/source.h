@@ -71,6 +71,8 @@ uint32_t source_column(const struct source *, uint32_t offset); /* from 1 */
 /* The text of a span on one line: white space and comments (// and slash-star)
  * squeezed to one space, cut with "…" beyond `width` bytes. Arena-owned. */
 const char *source_squeeze(struct arena *, struct span, uint32_t width);
+/* The same for a span that has a source, into `out`, which has width + sizeof "…" + 1 bytes. */
+const char *source_squeeze_into(char *out, struct span, uint32_t width);
 /* The text without parentheses around the whole. */
 const char *source_bare(struct arena *, const char *text);
 

@@ -55,6 +55,8 @@ const struct driver_result *driver_result(const struct driver *);
 /* Prints the verdict, the counterexample and the statistics, unless the request was
  * rejected. */
 void driver_print(struct driver *, FILE *);
+/* Only the cause of a violation, for a row of a table. */
+void driver_print_cause(struct driver *, FILE *);
 void driver_print_json(struct driver *, FILE *);
 /* Writes the counterexample, if there is one, as the next numbered trail. */
 void driver_write_trail(struct driver *);

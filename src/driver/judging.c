@@ -18,8 +18,8 @@ static void explain_error(struct driver *d, const struct attempt *shown) {
   jmp_buf out_of_memory;
   if (setjmp(out_of_memory) == 0) {
     arena_guard(d->loaded.arena, &out_of_memory);
-    if (why_find(shown->system.base, &shown->result.error, d->loaded.budget, d->loaded.arena,
-                 &d->why))
+    if (why_find(shown->system.base, &shown->result.error, shown->search.fairness,
+                 d->loaded.budget, d->loaded.arena, &d->why))
       d->outcome->why = &d->why;
   }
   arena_guard(d->loaded.arena, NULL);

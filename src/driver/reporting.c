@@ -31,6 +31,12 @@ void driver_print(struct driver *d, FILE *out) {
   guard_stop_by(outer);
 }
 
+void driver_print_cause(struct driver *d, FILE *out) {
+  const struct guard_stop outer = driver_guard_time(d);
+  print_only_cause(&d->loaded, d->outcome, out);
+  guard_stop_by(outer);
+}
+
 void driver_print_json(struct driver *d, FILE *out) {
   const struct guard_stop outer = driver_guard_time(d);
   outcome_write_json(d->outcome, out);

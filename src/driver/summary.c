@@ -49,6 +49,17 @@ static unsigned reductions_of(const struct attempt *a) {
          (model != NULL ? model->applied : 0u);
 }
 
+/* A report does not print the witness, so it says if that may rest on an overflow. */
+static void analyse_witness(const struct loaded *l, const struct attempt *a,
+                            struct outcome_claim *answer) {
+  jmp_buf out_of_memory;
+  jmp_buf *const outer = arena_guard(l->arena, &out_of_memory);
+  if (setjmp(out_of_memory) == 0)
+    answer->witness_wrap =
+        details_wrapped_condition(a->system.base, &a->result.error.trail, l->arena);
+  arena_guard(l->arena, outer);
+}
+
 /* A shared task was answered by the search of another. */
 static void answer_all(struct summary *s, struct job *job, const struct job_sets *sets) {
   const struct plan *plan = job->plan;
@@ -76,6 +87,8 @@ static void answer_all(struct summary *s, struct job *job, const struct job_sets
     *answer = judge_task(plan->loaded, a->task, &a->outcome);
     if (attempt_has_witness(a) && a->outcome.trail_file != NULL)
       answer->witness_command = a->rerun.trail_command;
+    if (attempt_has_witness(a))
+      analyse_witness(plan->loaded, a, answer);
     answer->limit = a->result.limit;
     answer->is_shared = task->effort.is_shared != 0;
     answer->stage = plan->is_automatic ? plan_stage_name(a->stage, reductions_of(a)) : NULL;

@@ -114,6 +114,7 @@ struct ir_edge {
   const char *written; /* `shown` for all copies of an unrolled statement, or NULL */
   const struct ir_expr *instances; /* for reports: false in those that lack it; or NULL */
   const struct ir_marked *marked;  /* NULL if it opens no option with a mark of fairness */
+  const struct ts_choice *choice;  /* as in struct ts_mover */
   const char *key;                 /* as in struct ts_mover */
   const struct ts_call *call;      /* as in struct ts_mover */
   const char *sync_text;           /* the source text of `sync`, or NULL */

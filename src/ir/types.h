@@ -368,6 +368,10 @@ struct ir_range ir_range_of_operator(enum ir_expr_kind, struct ir_range a, struc
 bool ir_operator_wraps(enum ir_expr_kind, struct ir_range a, struct ir_range b);
 /* Likewise for the outermost operator of an expression. */
 bool ir_wraps(const struct ir_expr *);
+/* A sum, difference or product before it wraps to 32 bits; 0 for other operators. */
+static inline int64_t ir_unwrapped(enum ir_expr_kind kind, int64_t a, int64_t b) {
+  return kind == IR_ADD ? a + b : kind == IR_SUB ? a - b : kind == IR_MUL ? a * b : 0;
+}
 /* True for a complement, and for bit operations on one. Its upper bits are meant to be lost. */
 bool ir_is_mask(const struct ir_expr *);
 /* True if evaluation may raise a model error. When in doubt, the answer is true. */

@@ -1,6 +1,8 @@
 /* comparisons.c - see comparisons.h. */
 #include "lang/comparisons.h"
 
+#include <string.h>
+
 static int64_t lowest(const struct comparison *c) {
   return c->is_signed ? -(INT64_C(1) << (c->bits - 1)) : 0;
 }
@@ -34,6 +36,27 @@ void comparison_warn_constant(struct diag *diag, const struct comparison *c) {
   diag_hint(diag,
             "a value outside that range wraps around when it is stored: use a wider type, "
             "or test the value before");
+}
+
+bool comparison_is_reflexive(struct span a, struct span b) {
+  if (a.source == NULL || a.source != b.source || a.end >= b.begin)
+    return false;
+  const char *text = a.source->text;
+  if (a.end + strspn(text + a.end, "<=>!() \t\r\n") < b.begin)
+    return false;
+  for (uint32_t i = a.begin, k = b.begin;; i++, k++) {
+    i += (uint32_t)strspn(text + i, " \t\r\n");
+    k += (uint32_t)strspn(text + k, " \t\r\n");
+    if (i >= a.end || k >= b.end || text[i] != text[k])
+      return i >= a.end && k >= b.end;
+  }
+}
+
+void comparison_warn_reflexive(struct diag *diag, struct span span, enum ir_expr_kind op) {
+  int32_t result = 0;
+  ir_fold(op, 0, 0, &result);
+  diag_warning(diag, span, "this compares an expression with itself, so it is always %s",
+               result != 0 ? "true" : "false");
 }
 
 void comparison_report_chain(struct diag *diag, bool is_tolerant, struct span span,

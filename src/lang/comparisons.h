@@ -21,6 +21,11 @@ struct comparison {
 bool comparison_is_constant(const struct comparison *);
 void comparison_warn_constant(struct diag *, const struct comparison *);
 
+/* True if the operands of a comparison are written alike, on both sides of its operator. Those
+ * that only a macro, an inline or a binder makes equal are not. */
+bool comparison_is_reflexive(struct span a, struct span b);
+void comparison_warn_reflexive(struct diag *, struct span, enum ir_expr_kind op);
+
 /* Reports a chain such as a <= x <= b, whose last operator is `op`. `conjunction` is the
  * language's operator. */
 void comparison_report_chain(struct diag *, bool is_tolerant, struct span, enum ir_expr_kind op,

@@ -114,6 +114,7 @@ struct outcome_claim {
   bool has_trail;
   const char *guess_option;    /* as in struct outcome */
   const char *witness_command; /* for a goal: shows its trail; or NULL */
+  const char *witness_wrap;    /* a condition in that trail that wraps around; or NULL */
   uint32_t length, n_cycle;    /* events in the trail and in its cycle */
   uint64_t stored, events, deadlocks;
   const struct search_abstracted *abstracted, *faultless; /* as in struct outcome */

@@ -10,6 +10,7 @@
 #ifndef CAIRN_TS_FAIRNESS_H
 #define CAIRN_TS_FAIRNESS_H
 
+#include "base/source.h"
 #include "ts/claim.h"
 #include "ts/ts.h"
 
@@ -30,6 +31,23 @@ struct ts_fairness {
   const uint64_t *idle; /* a bitmap of the actions whose events cannot enable a condition */
   /* Control may return by a receive that, as a first step, would enable a further condition. */
   bool may_return;
+};
+
+/* A choice that a step makes, for advice on where a mark belongs. Each copy under a binder has
+ * its own. */
+struct ts_choice {
+  enum ts_choice_kind {
+    TS_CHOICE_OPTION,  /* an option that can take a mark */
+    TS_CHOICE_VALUE,   /* the value of a select */
+    TS_CHOICE_MESSAGE, /* the message that is received from an unordered channel */
+    TS_CHOICE_ATOMIC,  /* any of these within an atomic sequence */
+    TS_CHOICE_OTHER    /* an option that cannot take a mark for another reason */
+  } kind;
+  bool is_strong;                /* the option is marked `strongly fair` */
+  uint32_t mark, mark_end, body; /* offsets of its mark, which may be empty, and its sequence */
+  struct span text;              /* the option, from its `::` on */
+  const char *family;            /* of a select: a marked `if` that can replace it */
+  const struct ts_choice *outer; /* the option that the same step opens, or NULL */
 };
 
 /* Those under which a product is searched; NULL for any other system. */

@@ -149,13 +149,14 @@ struct ts_mover {     /* one process's part of an action */
   /* The conditions of ts/fairness.h that it takes. It also enables the first n_enabled. */
   const uint32_t *condition;
   uint32_t n_taken, n_enabled;
-  const struct ts_owner *owner; /* may be NULL */
-  const char *name;             /* the process's name; NULL: use the component's name */
-  const char *from, *to;        /* control locations, or NULL */
-  const char *text;             /* the statement on one line */
-  const char *sync;             /* its channel operation, if the action has two movers */
-  const char *key;              /* stands for it in trail files; NULL: `text` does */
-  const struct ts_call *call;   /* the innermost one around it, or NULL */
+  const struct ts_choice *choice; /* the innermost that it makes (ts/fairness.h), or NULL */
+  const struct ts_owner *owner;   /* may be NULL */
+  const char *name;               /* the process's name; NULL: use the component's name */
+  const char *from, *to;          /* control locations, or NULL */
+  const char *text;               /* the statement on one line */
+  const char *sync;               /* its channel operation, if the action has two movers */
+  const char *key;                /* stands for it in trail files; NULL: `text` does */
+  const struct ts_call *call;     /* the innermost one around it, or NULL */
   struct ts_position position;
 };
 

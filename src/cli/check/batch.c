@@ -164,6 +164,21 @@ static void print_row(const struct batch *s, uint32_t i, int width) {
   puts(head->is_vacuous ? "  vacuous" : "");
 }
 
+static void print_indented(const char *text) {
+  for (const char *line = text; *line != '\0';) {
+    const int n = (int)strcspn(line, "\n");
+    printf("    %.*s\n", n, line);
+    line += n + (line[n] == '\n' ? 1 : 0);
+  }
+}
+
+static bool is_first_violation(const struct batch *s, uint32_t i) {
+  uint32_t first = 0;
+  while (first <= i && s->reply[first].head.verdict != OUTCOME_VIOLATED)
+    first++;
+  return first == i;
+}
+
 /* Prints what stands under a row. What makes a pass vacuous is not repeated for each size. */
 static void print_details(const struct batch *s, uint32_t i) {
   const struct child *reply = &s->reply[i];
@@ -173,6 +188,8 @@ static void print_details(const struct batch *s, uint32_t i) {
   fputs(reply->text[CHILD_UNMET], stdout);
   if (fails && reply->text[CHILD_SENTENCE][0] != '\0')
     printf("    %s\n", reply->text[CHILD_SENTENCE]);
+  if (fails && is_first_violation(s, i))
+    print_indented(reply->text[CHILD_CAUSE]);
   if (fails && reply->command != NULL)
     printf("    %s\n", reply->command);
   if (fails && reply->text[CHILD_TRAIL_COMMAND][0] != '\0')
@@ -180,12 +197,8 @@ static void print_details(const struct batch *s, uint32_t i) {
   fputs(reply->text[CHILD_WITNESSES], stdout);
   if (s->sizes.n == 0 || i == 0 || strcmp(remarks, reply[-1].text[CHILD_REMARKS]) != 0)
     fputs(remarks, stdout);
-  for (const char *line = reply->text[CHILD_PROFILE];
-       *line != '\0' && (fails || !batch_is_test(s));) {
-    const int n = (int)strcspn(line, "\n");
-    printf("    %.*s\n", n, line);
-    line += n + (line[n] == '\n' ? 1 : 0);
-  }
+  if (fails || !batch_is_test(s))
+    print_indented(reply->text[CHILD_PROFILE]);
 }
 
 static void print_test_counts(const struct batch *s) {

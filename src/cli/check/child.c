@@ -173,6 +173,8 @@ static void print_texts(const struct child *c, const struct options *o, struct d
   print_remarks(c, &outcome, texts);
   if (c->hooks != NULL)
     return;
+  if (o->value[OPTION_VARY].given)
+    driver_print_cause(d, texts->file[CHILD_CAUSE]);
   profile_print(&outcome, texts->file[CHILD_PROFILE]);
   profile_print_advice(&outcome, texts->file[CHILD_PROFILE]);
   if (c->wants_json)

@@ -15,6 +15,7 @@
  * advice. */
 enum child_text {
   CHILD_SENTENCE,
+  CHILD_CAUSE,
   CHILD_UNMET, /* expectations */
   CHILD_TRAIL_COMMAND,
   CHILD_WITNESSES, /* the commands that show them */

@@ -162,7 +162,8 @@ json_t *recording_ending(struct recording *r) {
 
 json_t *recording_cause(struct recording *r, struct arena *arena) {
   struct why why;
-  if (why_find(r->run->ts, r->run->error, r->run->loaded->budget, arena, &why))
+  if (why_find(r->run->ts, r->run->error, r->run->fairness, r->run->loaded->budget, arena,
+               &why))
     why_print_cause(&why, &r->steps);
   return rpc_take_text(&r->text);
 }

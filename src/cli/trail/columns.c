@@ -90,15 +90,31 @@ static const char *trimmed(struct arena *arena, const char *begin, const char *e
   return arena_text(arena, begin, (size_t)(end - begin));
 }
 
+/* True for a space between the end of one name and the beginning of another. */
+static bool separates_names(const char *text, const char *space) {
+  return *space == ' ' && space > text && (ascii_is_name_part(space[-1]) || space[-1] == ']') &&
+         ascii_is_name_start(space[strspn(space, " ")]);
+}
+
+static bool is_operator_word(const char *text) {
+  static const char *const words[] = {"and", "or", "not", "imply", "sizeof"};
+  for (uint32_t i = 0; i < COUNT_OF(words); i++)
+    if (ascii_word_length(text) == strlen(words[i]) &&
+        strncmp(text, words[i], strlen(words[i])) == 0)
+      return true;
+  return false;
+}
+
 /* NULL if the text cannot be a path. */
 static struct path *read_path(const struct loaded *l, const char *text, const char *at) {
   struct path *p = ARENA_NEW(l->arena, struct path);
   char *pattern = ARENA_ARRAY(l->arena, strlen(at) + 1, char);
+  const char *const text_begin = at;
   *p = (struct path){.text = text, .pattern = pattern};
   for (; *at != '\0'; at++) {
     const bool is_arrow = (l->language->traits & LANGUAGE_ARROWS) && strncmp(at, "->", 2) == 0;
     at += is_arrow ? 1 : 0;
-    if (*at != ' ')
+    if (*at != ' ' || separates_names(text_begin, at))
       *pattern++ = (char)(is_arrow ? '.' : *at);
     if (*at != '[')
       continue;
@@ -268,6 +284,9 @@ static bool add_text(struct columns *c, const char *text) {
     return false;
   if (c->n > n)
     return true;
+  const char *space = find_outside(l, text, " "), *next = space + strspn(space, " ");
+  if (separates_names(text, space) && !is_operator_word(text) && !is_operator_word(next))
+    return loaded_fail(l, EXIT_INVALID, "--table: a comma is missing before '%.200s'", next);
   const struct expression *e = expression_read(l, source_of(c, text));
   *ARENA_PUSH(l->arena, c) = (struct column){.heading = text, .expression = e};
   return e != NULL;

@@ -85,6 +85,7 @@ static bool print_steps(struct printer *s) {
   steps.is_unfolded = steps.full || s->o->value[OPTION_DETAILS].given;
   steps.filter = s->filter;
   steps.remarks = remarks_of(s);
+  steps.unblamed = s->why.unblamed;
   steps.n_events = trail->n_events;
   steps.n_cycle = trail->n_cycle;
   steps.grows = s->run->error->kind == SEARCH_UNBOUNDED;
@@ -235,7 +236,7 @@ bool display_print(const struct display *run) {
     return loaded_exhausted(l);
   arena_guard(l->arena, &on_exhausted);
   if (run->error->kind != SEARCH_NO_ERROR &&
-      why_find(run->ts, run->error, l->budget, l->arena, &s->why))
+      why_find(run->ts, run->error, run->fairness, l->budget, l->arena, &s->why))
     s->outcome.why = &s->why;
   const bool ok = run->ending != NULL
                       ? write_option_file(l, OPTION_HTML, &outfile_html, write_page, s)

@@ -17,6 +17,7 @@
 #include "base/machine.h"
 #include "base/phase.h"
 #include "base/system/system.h"
+#include "lang/ltl/mistakes.h"
 #include "lang/pnml/dialects.h"
 #include "net/decide/slice.h"
 #include "options/errors.h"
@@ -142,10 +143,17 @@ static bool add_refinement(struct loaded *l, const char **unreadable) {
   return true;
 }
 
+static const struct source *invariant_source(const struct loaded *l, const char *text) {
+  return source_make(l->arena, "--invariant", text, (uint32_t)strlen(text));
+}
+
 /* Sets l->model, or l->ts if the language builds that itself. False after errors, which are in
  * l->diag, or in *unreadable if they concern a file as a whole. The arena must be guarded. */
 static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t n,
                         const char **unreadable) {
+  for (uint32_t i = 0; i < n; i++)
+    if (ltl_refuse_in_invariant(l->diag, invariant_source(l, invariant[i])))
+      return false;
   if (!loaded_is_compiled(l))
     return open_all(l, invariant, n);
   if (n > 0) { /* otherwise keep those that a trail may have set */
@@ -163,11 +171,9 @@ static bool parse_model(struct loaded *l, const char *const *invariant, uint32_t
     if (l->config.properties.implies_labels)
       settle_labels(l);
   }
-  for (uint32_t i = 0; fine && i < n; i++) {
-    struct source *text =
-        source_make(l->arena, "--invariant", invariant[i], (uint32_t)strlen(invariant[i]));
-    fine = language_add_invariant(l->language, l->model, l->diag, text);
-  }
+  for (uint32_t i = 0; fine && i < n; i++)
+    fine = language_add_invariant(l->language, l->model, l->diag,
+                                  invariant_source(l, invariant[i]));
   for (uint32_t i = 0; fine && i < l->n_measures; i++) {
     struct source *text =
         source_make(l->arena, "expression", l->measure[i], (uint32_t)strlen(l->measure[i]));

@@ -58,8 +58,10 @@ static bool open_steps(const struct loaded *l, const struct outcome *outcome,
     steps->skip_from = CHECK_STEPS_HEAD + 1;
     steps->skip_to = trail->n_events - CHECK_STEPS_TAIL + 1;
   }
-  if (outcome->why != NULL)
+  if (outcome->why != NULL) {
     steps->remarks = outcome->why->observations.numbered;
+    steps->unblamed = outcome->why->unblamed;
+  }
   steps->n_events = trail->n_events;
   steps->n_cycle = trail->n_cycle;
   steps->grows = outcome->result->error.kind == SEARCH_UNBOUNDED;
@@ -85,6 +87,15 @@ static void print_counterexample(const struct loaded *l, const struct outcome *o
     steps_gap(&steps);
     rerun_print_trail(rerun, out);
   }
+  steps_close(&steps, l->budget);
+}
+
+void print_only_cause(const struct loaded *l, const struct outcome *outcome, FILE *out) {
+  struct steps steps;
+  if (outcome->verdict != OUTCOME_VIOLATED || outcome->replayed == NULL ||
+      !open_steps(l, outcome, &steps, out))
+    return;
+  screen_print_cause(outcome, &steps, out);
   steps_close(&steps, l->budget);
 }
 

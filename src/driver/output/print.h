@@ -14,4 +14,7 @@ void print_warnings(const struct variants *, const struct loaded *searched,
 /* The verdict, the counterexample, the statistics and the expectations. */
 void print_report(const struct loaded *, const struct outcome *, const struct rerun *, FILE *);
 
+/* Only the cause of a violation, if it has a counterexample. */
+void print_only_cause(const struct loaded *, const struct outcome *, FILE *);
+
 #endif

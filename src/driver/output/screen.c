@@ -19,6 +19,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* The room for a cause below a row of a table, which indents it. */
+enum { CAUSE_ROWS = 12, CAUSE_COLUMNS = 76 };
+
 enum {
   MIN_BODY = 6,    /* lines, even if the head then leaves the screen */
   MIN_REMARKS = 2, /* the same without a counterexample, below shortened answers */
@@ -38,14 +41,17 @@ static void print_head(const struct screen *s, FILE *out) {
   asked_print_with_verdict(s->run, s->answers, s->color, out);
 }
 
+static void print_cause(const struct screen *s, FILE *out) {
+  struct steps steps = *s->steps;
+  steps.out = out;
+  steps.number_width = 0;
+  why_print_cause(s->run->why, &steps);
+  outcome_print_lasso_hint(s->run, 2, out);
+}
+
 static void print_body(const struct screen *s, FILE *out) {
-  if (s->steps != NULL) {
-    struct steps steps = *s->steps;
-    steps.out = out;
-    steps.number_width = 0;
-    why_print_cause(s->run->why, &steps);
-    outcome_print_lasso_hint(s->run, 2, out);
-  }
+  if (s->steps != NULL)
+    print_cause(s, out);
   weak_memory_print_plain(s->run, out);
   vacuous_print(s->run, "", s->color, out);
   cuts_print(s->run, "", out);
@@ -108,6 +114,14 @@ static void print_clipped(const struct screen *s, const char *text, uint32_t row
   fwrite(text, 1, n, out);
   if (n < length)
     fputs("  … and more, which --details shows\n", out);
+}
+
+void screen_print_cause(const struct outcome *run, const struct steps *steps, FILE *out) {
+  const struct screen s = {.run = run, .steps = steps, .columns = CAUSE_COLUMNS};
+  char *text = text_of(&s, print_cause);
+  if (text != NULL)
+    print_clipped(&s, text, steps->is_unfolded ? UINT32_MAX : CAUSE_ROWS, out);
+  free(text);
 }
 
 void screen_print(const struct loaded *l, const struct outcome *run, const struct rerun *rerun,

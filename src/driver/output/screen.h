@@ -13,4 +13,8 @@
 void screen_print(const struct loaded *, const struct outcome *, const struct rerun *,
                   const struct steps *, FILE *terminal);
 
+/* Prints only the cause, below a row of a table. Unless it is unfolded, a long one is clipped.
+ */
+void screen_print_cause(const struct outcome *, const struct steps *, FILE *);
+
 #endif

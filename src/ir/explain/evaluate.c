@@ -101,6 +101,16 @@ const struct ir_expr *evaluate_failing(const struct evaluation *e, const struct 
   return r.has_unknown || r.in.has_guessed ? NULL : r.in.failing;
 }
 
+const struct ir_expr *evaluate_wrapping(const struct evaluation *e, const struct ir_expr *x,
+                                        int64_t *exact) {
+  struct reader r;
+  struct step_wrap wrap = {0};
+  open_reader(&r, e)->wrap = &wrap;
+  step_value(&r.in, x);
+  *exact = wrap.exact;
+  return is_known(&r) ? wrap.x : NULL;
+}
+
 uint32_t evaluate_slot(const struct evaluation *e, const struct ir_expr *x) {
   struct reader r;
   if (x->kind != IR_VARIABLE && x->kind != IR_ELEMENT && x->kind != IR_FOREIGN)

@@ -38,6 +38,11 @@ static inline struct evaluation evaluation_before(const struct evaluation *e) {
  * short-circuit evaluation skips are not examined. */
 const struct ir_expr *evaluate_failing(const struct evaluation *, const struct ir_expr *);
 
+/* The first sum, difference or product that wraps around in its evaluation, or NULL. Sets
+ * *exact to the true result of that. */
+const struct ir_expr *evaluate_wrapping(const struct evaluation *, const struct ir_expr *,
+                                        int64_t *exact);
+
 /* The slot of a VARIABLE, ELEMENT or FOREIGN expression. TS_NONE if it is a constant, does
  * not exist, or is of another kind, such as `_priority`. */
 uint32_t evaluate_slot(const struct evaluation *, const struct ir_expr *);

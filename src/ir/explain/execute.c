@@ -163,6 +163,36 @@ static void report_wrap(const struct machine *m, const struct ts_channel *c, uin
   observer->wrap(observer->context, &wrap);
 }
 
+/* Reports the first operation that wraps around in a condition. */
+static void report_wrap_in(const struct machine *m, const struct ir_expr *condition) {
+  const struct ts_observer *observer = m->request->observer;
+  enum { OPERATION_WIDTH = 40 };
+  struct ts_wrap wrap = {0};
+  if (observer == NULL || observer->wrap == NULL || condition == NULL)
+    return;
+  const struct ir_expr *x = evaluate_wrapping(&m->e, condition, &wrap.value);
+  if (x == NULL)
+    return;
+  char text[OPERATION_WIDTH + sizeof "…" + 1];
+  wrap.target =
+      x->span.source == NULL ? "a value" : source_squeeze_into(text, x->span, OPERATION_WIDTH);
+  wrap.stored = (int32_t)wrap.value;
+  wrap.position = ir_position(x->span);
+  observer->wrap(observer->context, &wrap);
+}
+
+/* An `else` depends on the guards beside it. The edges of a location are adjacent. */
+static void report_guards(const struct machine *m, const struct ir_move *move) {
+  const struct ir_edge *edge = move->edge, *e = edge;
+  if (!edge->is_else && (edge->guard == NULL || edge->guard->kind != IR_ELSE)) {
+    report_wrap_in(m, edge->guard);
+    return;
+  }
+  while (e > move->process->edge && (--e)->from == edge->from)
+    if (e->guard != NULL && e->guard->kind != IR_ELSE)
+      report_wrap_in(m, e->guard);
+}
+
 /* ---- flows ---- */
 
 /* The slot of which the expression is a copy, or TS_NONE. */
@@ -339,6 +369,10 @@ static bool watch_effect(struct interpreter *in, const struct ir_effect *effect)
     report_use(m, effect->argument, effect->n_arguments, effect->kind == IR_PRINT);
   if (effect->kind == IR_ASSERT && is_known_as(m, effect->value, false))
     tell(m, TS_FAILS, TS_NONE);
+  if (effect->kind == IR_ASSIGN && effect->value->kind == IR_COND)
+    report_wrap_in(m, effect->value->a);
+  else if (effect->kind == IR_ASSIGN && ir_operator_is(effect->value->kind, IR_BOOLEAN))
+    report_wrap_in(m, effect->value);
   if (effect->kind == IR_RUN)
     tell(m, TS_CHANGES, TS_NONE);
   if (effect->kind == IR_C_CODE)
@@ -396,6 +430,7 @@ static void check_move(struct machine *m, const struct ir_move *move) {
   if (!m->has_stopped) {
     marks_report(&m->e, edge, TS_NONE, m->step, m->request->observer);
     report_select(m, edge);
+    report_guards(m, move);
   }
   if (!m->has_stopped && edge->guard != NULL && !edge->is_arrival)
     report_use(m, &edge->guard, 1, false);

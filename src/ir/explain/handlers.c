@@ -1,9 +1,9 @@
 /* handlers.c - divides the loops of a template into handlers. See handlers.h.
  *
  * A process *rests* outside loops, at the head of an outermost loop, at a valid end, and where
- * it may wait for another process, also by polling. The other locations are *inner* ones. A
- * handler is a set of inner locations that edges connect, with the statements that enter and
- * leave them. Nothing here affects a verdict.
+ * it may wait for another process, also by polling, or searches. The other locations are
+ * *inner* ones. A handler is a set of inner locations that edges connect, with the statements
+ * that enter and leave them. Nothing here affects a verdict.
  */
 #include "ir/explain/handlers.h"
 
@@ -128,6 +128,51 @@ static bool mark_polling(struct edge_index *g) {
   return true;
 }
 
+static uint64_t inner_to_of(const void *graph, uint64_t arc) {
+  const struct edge_index *g = graph;
+  const struct ir_edge *e = &g->process->edge[g->edge[arc]];
+  return is_inner(g, e->from) && is_inner(g, e->to) ? e->to : e->from;
+}
+
+/* True if two edges of the location, other than an `else`, stay within its component. */
+static bool chooses(const struct edge_index *g, const uint64_t *part, uint32_t location) {
+  uint32_t n = 0;
+  for (uint32_t i = g->first[location]; i < g->first[location + 1]; i++) {
+    const struct ir_edge *e = ir_original_edge(g->process, g->edge[i]);
+    n += part[e->to] == part[location] && (e->guard == NULL || e->guard->kind != IR_ELSE);
+  }
+  return n > 1 && is_inner(g, location) &&
+         !(g->process->location[location].flags & IR_IN_DSTEP);
+}
+
+/* An inner loop with a choice *searches*. An atomic sequence stores no states, and so would try
+ * every path through it. */
+static bool mark_searching(struct edge_index *g) {
+  const uint32_t n = g->process->n_locations;
+  uint64_t *part = find_components(g, inner_to_of);
+  if (part == NULL)
+    return false;
+  for (uint32_t i = 0; i < n; i++)
+    for (uint32_t k = chooses(g, part, i) ? 0 : n; k < n; k++)
+      g->mark[k] |= part[k] == part[i] ? RESTS | POLLS : 0;
+  budget_free(g->budget, BUDGET_OTHER, part, n * sizeof *part);
+  return true;
+}
+
+/* True if a loop of the template changes what other processes see. */
+static bool has_busy_loop(const struct edge_index *g) {
+  for (uint32_t i = 0; i < g->process->n_edges; i++) {
+    const struct ir_edge *e = ir_original_edge(g->process, i);
+    bool acts = e->operation != NULL;
+    for (const struct ir_effect *x = e->effect; x < e->effect + e->n_effects; x++)
+      acts |= x->kind == IR_ASSIGN ? is_shared(x->target, NULL)
+                                   : x->kind != IR_ASSERT && x->kind != IR_PRINT;
+    if (acts && (g->mark[e->from] & g->mark[e->to] & ON_CYCLE))
+      return true;
+  }
+  return false;
+}
+
 /* The locations of a handler form a tree, whose root stands for it. */
 static uint32_t root_of(struct ts_handler *at, uint32_t location) {
   while (at[location].root != location)
@@ -149,8 +194,9 @@ static void add_line(struct ts_handler *h, const struct ir_edge *e) {
 
 static void join_locations(const struct edge_index *g, struct ts_handler *at) {
   const struct ir_process *p = g->process;
+  const bool is_busy = has_busy_loop(g);
   for (uint32_t i = 0; i < p->n_locations; i++)
-    at[i] = (struct ts_handler){.root = i};
+    at[i] = (struct ts_handler){.root = i, .is_busy = is_busy && (g->mark[i] & ON_CYCLE)};
   for (uint32_t i = 0; i < p->n_edges; i++) {
     const struct ir_edge *e = ir_original_edge(p, i);
     if (is_inner(g, e->from) && is_inner(g, e->to)) {
@@ -183,7 +229,7 @@ bool handlers_find(const struct ts_explain *x, const char *type, struct ts_handl
   bool fine = edge_index_open(&g, m->process[i], budget) && mark_loops(&g);
   if (fine)
     mark_waits(&g, m);
-  fine = fine && mark_polling(&g);
+  fine = fine && mark_polling(&g) && mark_searching(&g);
   if (fine)
     join_locations(&g, at);
   edge_index_close(&g);

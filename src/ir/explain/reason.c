@@ -239,9 +239,7 @@ static void add_wrap(struct value_list *v, const struct ir_expr *x) {
   if (x->kind != IR_ADD && x->kind != IR_SUB && x->kind != IR_MUL)
     return;
   const struct ir_value a = peek(v, x->a), b = peek(v, x->b);
-  const int64_t exact = x->kind == IR_ADD   ? (int64_t)a.value + b.value
-                        : x->kind == IR_SUB ? (int64_t)a.value - b.value
-                                            : (int64_t)a.value * b.value;
+  const int64_t exact = ir_unwrapped(x->kind, a.value, b.value);
   if (!a.known || !b.known || exact == (int32_t)exact || v->n_forms++ >= REASON_FORMS)
     return;
   struct ir_expr rebuilt = *x;

@@ -98,6 +98,11 @@ struct step_log {
   struct ts_trace *trace;
 };
 
+struct step_wrap {
+  const struct ir_expr *x; /* NULL: none */
+  int64_t exact;
+};
+
 struct interpreter {
   const struct step_model *m;
   struct stepper_path *path;
@@ -111,6 +116,7 @@ struct interpreter {
   bool is_discarding;
   bool has_failed;
   const struct ir_expr *failing; /* the innermost expression that has failed, or NULL */
+  struct step_wrap *wrap; /* receives the first sum or product that wraps around; or NULL */
   bool timeout, knows_timeout;
   bool has_guessed;     /* it has read embedded C, or a `timeout` that it does not know */
   bool has_hidden_data; /* hidden variables may not be 0 */

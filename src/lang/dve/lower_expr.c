@@ -299,6 +299,8 @@ static void warn_of_comparison(struct dve_lower *l, const struct dve_expr *e,
     comparison_report_chain(l->diag, l->model->is_tolerant, e->span, e->op, "and");
   if (l->model->no_suspects || e == l->first_link) /* the message on its chain covers it */
     return;
+  if (a->kind != IR_CONST && comparison_is_reflexive(e->a->span, e->b->span))
+    comparison_warn_reflexive(l->diag, e->span, e->op);
   if (number->kind != IR_CONST || (other->kind != IR_VARIABLE && other->kind != IR_ELEMENT))
     return;
   if (ir_is_order(e->op) && !is_in_property)

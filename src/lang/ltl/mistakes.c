@@ -21,6 +21,28 @@ void ltl_report_implication(struct diag *diag, bool is_tolerant, struct span imp
             always, implies, always, implies);
 }
 
+bool ltl_refuse_in_invariant(struct diag *diag, const struct source *source) {
+  const char *text = source->text, *at = text;
+  for (char before = '('; *at != '\0'; at++) {
+    if (strchr("(!&|>{", before) != NULL &&
+        (strncmp(at, "[]", 2) == 0 || strncmp(at, "<>", 2) == 0))
+      break;
+    if (*at == '"' && strchr(at + 1, '"') != NULL)
+      at = strchr(at + 1, '"');
+    before = isspace((unsigned char)*at) ? before : *at;
+  }
+  if (*at == '\0')
+    return false;
+  const uint32_t begin = (uint32_t)(at - text);
+  diag_error(diag, (struct span){source, begin, begin + 2},
+             "an invariant is a condition on one state, so it cannot have '%.2s'", at);
+  const bool is_prefix = *at == '[' && strspn(text, " ") == begin &&
+                         strstr(at + 2, "[]") == NULL && strstr(at, "<>") == NULL;
+  diag_hint(diag, is_prefix ? "it must hold always anyway: leave out the '[]'"
+                            : "give a formula to --ltl");
+  return true;
+}
+
 void ltl_hint_at_reserved(struct diag *diag, const char *word, uint32_t length) {
   diag_hint(diag, "in a formula, '%.*s' is an operator: rename a variable of that name",
             (int)length, word);

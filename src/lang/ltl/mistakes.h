@@ -11,6 +11,9 @@
 void ltl_report_implication(struct diag *, bool is_tolerant, struct span implication,
                             struct span left);
 
+/* True, after an error, if an invariant has [] or <> where an operand begins. */
+bool ltl_refuse_in_invariant(struct diag *, const struct source *);
+
 /* Warns if the text of an atom looks like a formula in another notation, such as GFa or a & b.
  * Without a model, nothing else would reject it. */
 void ltl_warn_other_notation(struct diag *, const char *text, struct span);

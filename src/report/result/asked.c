@@ -38,6 +38,8 @@ static void print_goal(const struct outcome *run, const struct outcome_claim *c,
   else
     fprintf(out, "%s%s", c->sentence, c->has_trail ? "" : audit_summary_caveat(&run->audit));
   fputc('\n', out);
+  if (c->witness_wrap != NULL)
+    fprintf(out, "%s  %s\n", head, c->witness_wrap);
 }
 
 void asked_print_goals(const struct outcome *run, const char *head, enum asked_length length,

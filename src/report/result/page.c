@@ -81,7 +81,8 @@ static void write_processes(const struct page *page, struct arena *arena, struct
 }
 
 /* What the text says about the cause, and the run's JSON does not: the processes that were
- * removed before a deadlock, and which untaken options are values of a select. */
+ * removed before a deadlock, which untaken options are values of a select, and which
+ * propositions belong to copies that do not fail. */
 static void write_cause(const struct why *why, struct json *json) {
   json_open_array(json, "removed", true);
   for (uint32_t i = why == NULL ? 0 : why->removed.n; i > 0; i--)
@@ -90,6 +91,11 @@ static void write_cause(const struct why *why, struct json *json) {
   json_open_array(json, "untaken_values", true);
   for (uint32_t i = 0; why != NULL && i < why->cycle.untaken.n; i++)
     json_put_bool(json, NULL, why->cycle.untaken.at[i].is_value);
+  json_close_array(json);
+  json_open_array(json, "unblamed", true);
+  for (uint32_t i = 0; why != NULL && i < 64; i++)
+    if (why->unblamed >> i & 1)
+      json_put_unsigned(json, NULL, i);
   json_close_array(json);
 }
 

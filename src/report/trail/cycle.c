@@ -236,10 +236,12 @@ static void print_untaken(const struct cycle *cycle, const struct steps *steps) 
                  n_shown = steps->is_unfolded || n < MAX_SHOWN ? n : MAX_SHOWN;
   for (uint32_t i = 0; i < n_shown; i++) {
     const struct untaken_option *o = &cycle->untaken.at[i];
-    fprintf(steps->out, "%*s%s%s%s never takes the %s at %s:%u", indent, "",
+    fprintf(steps->out, "%*s%s%s%s never takes %s at %s:%u", indent, "",
             style_on(steps->color, STYLE_NAME), o->process, style_off(steps->color),
-            o->starved != NULL ? "step" : "option", steps_file(steps, o->position.file),
-            o->position.line);
+            o->is_alone                                                 ? "the step"
+            : o->choice != NULL && o->choice->kind == TS_CHOICE_MESSAGE ? "some message"
+                                                                        : "the option",
+            steps_file(steps, o->position.file), o->position.line);
     for (const struct ts_call *c = o->call; c != NULL; c = c->outer)
       fprintf(steps->out, " in the call %s at %s:%u:%u", c->text,
               steps_file(steps, c->position.file), c->position.line, c->position.column);

@@ -423,17 +423,44 @@ uint64_t details_count_wraps(const struct details *d) {
 
 void details_wrap_text(const struct details_wrap *wrap, char text[DETAILS_TEXT]) {
   const struct ts_wrap *w = &wrap->first;
-  char field[32] = "", again[40] = "", position[320] = "";
+  char field[32] = "", again[40] = "", range[72] = "", position[320] = "";
   if (w->field > 0)
     snprintf(field, sizeof field, "field %u of ", w->field);
   if (wrap->count > 1)
     snprintf(again, sizeof again, " %u times", wrap->count);
   if (w->position.file != NULL)
     snprintf(position, sizeof position, " (%.300s:%u)", w->position.file, w->position.line);
-  snprintf(text, DETAILS_TEXT,
-           "%s%s wraps around%s: %lld becomes %lld, as its range is %lld to %lld%s", field,
-           value_label(w->scope, wrap->target).at, again, (long long)w->value,
-           (long long)w->stored, (long long)w->low, (long long)w->high, position);
+  if (w->scope != NULL)
+    snprintf(range, sizeof range, ", as its range is %lld to %lld", (long long)w->low,
+             (long long)w->high);
+  snprintf(text, DETAILS_TEXT, "%s%s wraps around%s: %lld becomes %lld%s%s", field,
+           w->scope == NULL ? wrap->target : value_label(w->scope, wrap->target).at, again,
+           (long long)w->value, (long long)w->stored, range, position);
+}
+
+const char *details_wrapped_condition(const struct ts *ts, const struct search_trail *trail,
+                                      struct arena *arena) {
+  struct budget *budget = arena_budget(arena);
+  struct inside inside = {0};
+  struct search_walk walk;
+  char text[DETAILS_TEXT] = "";
+  const bool has_inside =
+      ts_notes(ts->shape)->n_statements > 0 && inside_open(&inside, ts, budget);
+  struct details *d = details_open(ts, budget);
+  search_walk_open(&walk, ts, trail, budget);
+  while (d != NULL && *text == '\0' && search_walk_next(&walk)) {
+    if (walk.edge != NULL && !details_skim(d, has_inside ? &inside : NULL, walk.before,
+                                           walk.before_length, walk.edge->event))
+      break;
+    for (uint32_t i = 0; i < d->n_wraps && *text == '\0'; i++)
+      if (d->wrap[i].first.scope == NULL)
+        details_wrap_text(&d->wrap[i], text);
+  }
+  const uint32_t step = walk.n;
+  search_walk_close(&walk);
+  details_close(d);
+  inside_close(&inside);
+  return *text == '\0' ? NULL : arena_printf(arena, "in step %u, %s", step, text);
 }
 
 void details_write_wraps(const struct details *d, struct json *json, const char *key) {

@@ -124,6 +124,11 @@ uint64_t details_count_wraps(const struct details *);
 #define DETAILS_TEXT 700u
 void details_wrap_text(const struct details_wrap *, char text[DETAILS_TEXT]);
 
+/* "in step 2, a * b wraps around: …" for the first condition of a run in which that happens, or
+ * NULL. It searches only DETAILS_SKIMMED statements. */
+const char *details_wrapped_condition(const struct ts *, const struct search_trail *,
+                                      struct arena *);
+
 /* Writes the wraps as an array. */
 void details_write_wraps(const struct details *, struct json *, const char *key);
 

@@ -649,8 +649,9 @@ static void print_propositions(struct steps *steps, uint32_t n, const uint8_t *s
                                uint32_t length) {
   const struct propositions values = propositions_read(steps->ts, state, length);
   const bool all = n == 0 || steps->full || n == steps->skip_to;
+  const uint64_t which = all ? UINT64_MAX : propositions_changed(steps->values, values);
   steps_propositions(steps, "propositions: ", values,
-                     all ? UINT64_MAX : propositions_changed(steps->values, values));
+                     steps->full ? which : which & ~steps->unblamed);
   steps->values = values;
 }
 

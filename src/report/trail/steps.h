@@ -53,6 +53,7 @@ struct steps {
   uint8_t *previous;
   uint32_t previous_length;
   struct propositions values; /* in the previous state */
+  uint64_t unblamed;          /* as in struct why: these are shown only with `full` */
 };
 
 /* Computes the column widths and allocates buffers. False if the budget is exhausted. */

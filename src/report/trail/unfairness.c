@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-/* For a model that cannot state its fairness. */
+/* For a model that cannot state its fairness, or is checked with --fairness. */
 static const char *advise_command(const struct cycle *cycle) {
   if (cycle->excluded_by == SEARCH_WEAK)
     return "this run is unfair: --fairness weak excludes it";
@@ -41,7 +41,7 @@ static const char *advise_processes(const struct roster *types, bool is_strong,
   return arena_printf(
       arena,
       "this run is unfair to %s. Does the real system guarantee that %s? If so, "
-      "write '%sfair%s, or mark the options that it must take.",
+      "write '%sfair%s.",
       roster_text(types).at, types->n == 1 ? "it moves" : "one of them moves",
       is_strong ? "strongly " : "", place_of(types, arena));
 }
@@ -61,52 +61,98 @@ static bool needs_strong(const struct cycle *cycle, const struct untaken_option 
   return o->enabled < cycle->length;
 }
 
-/* The lines of the first few options that need the same mark as `first`: "3 or 7". */
-static const char *lines_like(const struct cycle *cycle, const struct untaken_option *first,
-                              struct arena *arena) {
-  enum { MAX_LINES = 3 };
-  uint32_t line[MAX_LINES], n = 0;
-  const char *text = "";
-  for (const struct untaken_option *o = first;
-       o < cycle->untaken.at + cycle->untaken.n && n < MAX_LINES; o++) {
-    bool is_wanted = o->starved == NULL && !o->is_value &&
-                     needs_strong(cycle, o) == needs_strong(cycle, first) &&
-                     strcmp(o->position.file, first->position.file) == 0;
-    for (uint32_t i = 0; i < n; i++)
-      is_wanted &= line[i] != o->position.line;
-    if (is_wanted) {
-      text = arena_printf(arena, "%s%s%u", text, n == 0 ? "" : " or ", o->position.line);
-      line[n++] = o->position.line;
-    }
-  }
-  return text;
+/* The option with the mark behind its binders, up to the end of the line on which its sequence
+ * begins. */
+static const char *marked_line(const struct ts_choice *c, bool is_strong, struct arena *arena) {
+  enum { BINDERS_WIDTH = 160, BODY_WIDTH = 48 };
+  const struct source *source = c->text.source;
+  const char *first = source->text + c->body;
+  first += strspn(first, " \t\r\n");
+  uint32_t end = MIN_OF(c->text.end, (uint32_t)(first + strcspn(first, "\r\n") - source->text));
+  end -= source->text[end - 1] == '\\' ? 1 : 0; /* which continues a macro */
+  const char *left =
+      source_squeeze(arena, (struct span){source, c->text.begin, c->mark}, BINDERS_WIDTH);
+  const char *right =
+      source_squeeze(arena, (struct span){source, c->mark_end, c->body}, BINDERS_WIDTH);
+  return arena_printf(arena, "%s%s%s %sfair %s", left, *right == '\0' ? "" : " ", right,
+                      is_strong || c->is_strong ? "strongly " : "",
+                      source_squeeze(arena, (struct span){source, c->body, end}, BODY_WIDTH));
 }
 
-/* A mark on an option assumes less than one on a process, so options come first. */
-static const char *advise_untaken(const struct cycle *cycle, struct arena *arena) {
-  const struct untaken_option *o = cycle->untaken.at, *last = o + cycle->untaken.n - 1;
+/* What can exclude the cycle, the best first. A mark on an option assumes less than one on a
+ * process, and the others need more than a mark. */
+enum remedy {
+  MARK_OPTION,
+  MARK_PROCESS,
+  SPLIT_VALUES,
+  SPLIT_MESSAGES,
+  LEAVE_ATOMIC,
+  NO_REMEDY
+};
+
+static enum remedy remedy_of(const struct untaken_option *o) {
+  static const enum remedy of_kind[] = {[TS_CHOICE_OPTION] = MARK_OPTION,
+                                        [TS_CHOICE_VALUE] = SPLIT_VALUES,
+                                        [TS_CHOICE_MESSAGE] = SPLIT_MESSAGES,
+                                        [TS_CHOICE_ATOMIC] = LEAVE_ATOMIC,
+                                        [TS_CHOICE_OTHER] = NO_REMEDY};
+  const enum remedy own = o->choice == NULL ? NO_REMEDY : of_kind[o->choice->kind];
+  return o->idle != NULL && (o->is_alone || own != MARK_OPTION) ? MARK_PROCESS : own;
+}
+
+#define GUARANTEE "hint: does the real system guarantee that "
+
+static const char *advise_on(const struct cycle *cycle, const struct untaken_option *o,
+                             struct arena *arena) {
   struct roster types = {0};
-  while (o->starved != NULL && o != last)
-    o++;
-  if (o->starved != NULL) {
-    roster_add(&types, ts_written_type(cycle->untaken.at->starved));
-    return advise_processes(&types, needs_strong(cycle, cycle->untaken.at), arena);
+  switch (remedy_of(o)) {
+  case MARK_OPTION:
+    return arena_printf(
+        arena, GUARANTEE "the option at line %u is taken in the end? If so, write '%s'.",
+        source_line(o->choice->text.source, o->choice->text.begin),
+        marked_line(o->choice, needs_strong(cycle, o), arena));
+  case MARK_PROCESS:
+    roster_add(&types, ts_written_type(o->idle));
+    return advise_processes(&types, needs_strong(cycle, o), arena);
+  case SPLIT_VALUES:
+    return arena_printf(
+        arena, GUARANTEE "each value is chosen in the end? If so, replace the select by '%s'.",
+        o->choice->family);
+  case SPLIT_MESSAGES:
+    return arena_printf(
+        arena,
+        GUARANTEE
+        "each message is received in the end? If so, line %u needs an option for each, "
+        "as in ':: any (v : first .. last) strongly fair c?v'.",
+        o->position.line);
+  case LEAVE_ATOMIC:
+    return arena_printf(arena,
+                        GUARANTEE "the choice at line %u is fair? If so, move it out of "
+                                  "its atomic sequence, where no mark applies.",
+                        o->position.line);
+  default:
+    return NULL;
   }
-  if (o->is_value)
-    return "hint: does the real system guarantee that each value is chosen in the end? If so, "
-           "replace the select by 'if :: any (v : first .. last) strongly fair x = v fi'.";
-  return arena_printf(
-      arena,
-      "hint: does the real system guarantee that the option at line %s is taken "
-      "in the end? If so, begin it with ':: %sfair'.",
-      lines_like(cycle, o, arena), needs_strong(cycle, o) ? "strongly " : "");
+}
+
+static const char *advise_untaken(const struct cycle *cycle, struct arena *arena) {
+  const struct untaken_option *best = cycle->untaken.at;
+  for (const struct untaken_option *o = best; o < cycle->untaken.at + cycle->untaken.n; o++)
+    best = remedy_of(o) < remedy_of(best) ? o : best;
+  return advise_on(cycle, best, arena);
 }
 
 const char *unfairness_advise(const struct ts_shape *shape, const struct cycle *cycle,
-                              struct arena *arena) {
+                              enum search_fairness assumed, struct arena *arena) {
+  const bool is_commanded = assumed == SEARCH_WEAK || assumed == SEARCH_STRONG;
   if (cycle->untaken.n == 0 && (cycle->excluded_by == SEARCH_UNFAIR || shape->fairness != NULL))
     return NULL;
-  return !ts_may_state_fairness(shape) ? advise_command(cycle)
-         : cycle->untaken.n > 0        ? advise_untaken(cycle, arena)
-                                       : advise_first_mark(cycle, arena);
+  if (!ts_may_state_fairness(shape) || (is_commanded && cycle->untaken.n == 0))
+    return advise_command(cycle);
+  if (cycle->untaken.n == 0)
+    return advise_first_mark(cycle, arena);
+  const char *advice = advise_untaken(cycle, arena);
+  return advice != NULL && is_commanded
+             ? arena_printf(arena, "%s Then mark the proctypes in place of --fairness.", advice)
+             : advice;
 }

@@ -4,7 +4,9 @@
 
 #include "report/trail/cycle.h"
 
-/* NULL if the cycle starves no process and has no untaken option. */
-const char *unfairness_advise(const struct ts_shape *, const struct cycle *, struct arena *);
+/* An edit or an option that excludes the cycle, which was found under this fairness. NULL if
+ * none is known. */
+const char *unfairness_advise(const struct ts_shape *, const struct cycle *,
+                              enum search_fairness, struct arena *);
 
 #endif

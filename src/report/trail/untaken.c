@@ -20,6 +20,7 @@
 #include "base/guard.h"
 #include "base/pair_map.h"
 
+#include <string.h>
 #include <xxhash.h>
 
 enum {
@@ -56,6 +57,7 @@ struct survey {
   uint64_t work, random;
   uint64_t constant, letter;   /* the constant propositions, and their values */
   struct pair_map taken, left; /* by the cycle: (process, statement) and (process, location) */
+  struct pair_map chosen;      /* likewise: (process, choice) */
   struct pair_map moved;       /* the processes that move in the cycle */
   struct pair_map numbers;     /* finds candidates by (process, statement) */
   struct candidate candidate[MAX_CANDIDATES];
@@ -100,6 +102,12 @@ static void note_taken(struct survey *s, const struct ts_mover *m) {
   add(s->arena, &s->taken, m->component, statement_of(s, m));
   add(s->arena, &s->left, m->component, location_of(s, m));
   add(s->arena, &s->moved, m->component, 0);
+}
+
+static void note_made(struct survey *s, const struct ts_mover *m) {
+  note_taken(s, m);
+  for (const struct ts_choice *c = m->choice; c != NULL; c = c->outer)
+    add(s->arena, &s->chosen, m->component, (uintptr_t)c);
 }
 
 static void note_executed(struct survey *s, const struct ts_mover *m) {
@@ -218,7 +226,7 @@ static bool read_cycle(struct survey *s, uint32_t start) {
     struct ts_event event = walk->edge->event;
     event.choice /= product_max_edges(s->claim);
     if (event.action < s->model->shape->n_actions)
-      visit_event(s, state, length, event, note_taken);
+      visit_event(s, state, length, event, note_made);
     if (s->work >= MAX_WORK || !keep(s, s->n_cycle++, state, length))
       return false;
   }
@@ -353,6 +361,23 @@ static bool is_only_statement(const struct survey *s, const struct ts_mover *m) 
   return has_statements(s);
 }
 
+/* See untaken_option.choice. */
+static const struct ts_choice *choice_of(const struct survey *s, const struct ts_mover *m) {
+  for (const struct ts_choice *c = m->choice; c != NULL; c = c->outer)
+    if (c->kind == TS_CHOICE_OPTION && !has(&s->chosen, m->component, (uintptr_t)c))
+      return c;
+  return m->choice != NULL && m->choice->kind != TS_CHOICE_OPTION ? m->choice : NULL;
+}
+
+/* A receive from an unordered channel has a statement for each position of a message. */
+static bool is_listed(const struct untaken *all, const struct untaken_option *o) {
+  for (const struct untaken_option *k = all->at; k < all->at + all->n; k++)
+    if (o->choice != NULL && k->choice == o->choice && strcmp(k->process, o->process) == 0 &&
+        strcmp(k->statement, o->statement) == 0)
+      return true;
+  return false;
+}
+
 static struct untaken describe(const struct survey *s, uint64_t selected) {
   const struct ts_shape *shape = s->model->shape;
   struct untaken all = {0};
@@ -365,14 +390,17 @@ static struct untaken describe(const struct survey *s, uint64_t selected) {
       details_select_text(shape, m, s->candidate[i].select, text);
     else
       steps_mover_text(shape, m, steps_statement(shape, m), text, sizeof text);
-    *ARENA_PUSH(s->arena, &all) =
-        (struct untaken_option){.process = steps_mover(shape, m),
-                                .statement = arena_printf(s->arena, "%s", text),
-                                .position = m->position,
-                                .call = m->call,
-                                .enabled = s->candidate[i].enabled,
-                                .is_value = s->candidate[i].select.slot != 0,
-                                .starved = is_only_statement(s, m) ? m->owner : NULL};
+    const struct untaken_option o = {.process = steps_mover(shape, m),
+                                     .statement = arena_printf(s->arena, "%s", text),
+                                     .position = m->position,
+                                     .call = m->call,
+                                     .enabled = s->candidate[i].enabled,
+                                     .is_value = s->candidate[i].select.slot != 0,
+                                     .idle = has(&s->moved, m->component, 0) ? NULL : m->owner,
+                                     .is_alone = is_only_statement(s, m),
+                                     .choice = choice_of(s, m)};
+    if (!is_listed(&all, &o))
+      *ARENA_PUSH(s->arena, &all) = o;
   }
   return all;
 }

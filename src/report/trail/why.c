@@ -91,6 +91,20 @@ static uint32_t undefined_property(const struct analysis *f) {
   return TS_NONE;
 }
 
+/* Returns the values of the copy of a quantified formula that fails, or NULL, and sets
+ * why->unblamed. */
+static const char *find_failing_copy(const struct ts *ts, const struct search_trail *trail,
+                                     struct arena *arena, struct why *why) {
+  const struct claim_blame blame = search_trail_failing(ts, trail, arena);
+  for (uint32_t i = 0; blame.values != NULL && i < propositions_count(ts); i++) {
+    bool is_blamed = false;
+    for (uint32_t k = 0; k < blame.atoms.n; k++)
+      is_blamed |= blame.atoms.at[k] == propositions_text(ts, i);
+    why->unblamed |= (uint64_t)!is_blamed << i;
+  }
+  return blame.values;
+}
+
 /* The propositions with which the claim goes from the last state to its error, or 0. */
 static uint64_t deciding_propositions(const struct analysis *f, uint64_t letter) {
   const struct claim *claim = f->ts->shape->product_of;
@@ -106,12 +120,17 @@ static uint64_t deciding_propositions(const struct analysis *f, uint64_t letter)
 
 /* Names those propositions, with their values. False if there is no choice, or it is unknown.
  */
-static bool read_deciding(struct analysis *f) {
+static bool read_deciding(struct analysis *f, const struct search_trail *trail,
+                          struct why *why) {
   const uint32_t n = propositions_count(f->ts);
   if (n < 2 || f->ts->shape->product_of->first_transient != 0)
     return false;
   const uint64_t letter = propositions_read(f->ts, f->last, f->last_length).holds;
-  const uint64_t deciding = deciding_propositions(f, letter);
+  uint64_t deciding = deciding_propositions(f, letter);
+  find_failing_copy(f->ts, trail, f->arena, why);
+  if ((deciding & ~why->unblamed) == 0) /* that copy fails only if the run ends here */
+    why->unblamed = 0;
+  deciding &= ~why->unblamed;
   const char *all = NULL;
   for (uint32_t i = 0; i < n; i++) {
     if ((deciding >> i & 1) == 0)
@@ -154,7 +173,7 @@ static void explain_values(struct analysis *f, const struct search_error *error,
   } else {
     const uint32_t i = error->kind == SEARCH_MODEL_ERROR ? undefined_property(f) : error->index;
     why->values = ts_explain_property(f->ts, i, f->last, f->arena);
-    if (!why->is_of_claim || !read_deciding(f))
+    if (!why->is_of_claim || !read_deciding(f, &error->trail, why))
       ts_explain_reads(f->ts, i, f->last, f->arena, &f->reads);
   }
   if (f->reads.values != NULL)
@@ -211,34 +230,27 @@ static void close_scratch(void *context) {
   s->details = NULL;
 }
 
-static uint64_t blamed_propositions(const struct ts *ts, const struct claim_blame *blame) {
-  uint64_t blamed = 0;
-  for (uint32_t i = 0; i < propositions_count(ts); i++)
-    for (uint32_t k = 0; k < blame->atoms.n; k++)
-      blamed |= (uint64_t)(blame->atoms.at[k] == propositions_text(ts, i)) << i;
-  return blamed;
-}
-
 /* Options are looked at only if no fairness to processes excludes the cycle, or the model
  * states its own. */
 static bool explain_cycle(const struct ts *ts, const struct search_trail *trail,
-                          const struct claim_blame *blame, struct budget *budget,
-                          struct arena *arena, struct cycle *cycle) {
+                          enum search_fairness assumed, struct budget *budget,
+                          struct arena *arena, struct why *why) {
+  struct cycle *cycle = &why->cycle;
   if (!cycle_analyse(ts, trail, budget, arena, true, cycle))
     return false;
-  if (blame->values != NULL)
-    cycle->constant &= blamed_propositions(ts, blame);
+  cycle->constant &= ~why->unblamed;
   if ((cycle->excluded_by == SEARCH_UNFAIR && cycle->moving.n > 0) ||
       ts->shape->fairness != NULL)
     cycle->untaken = untaken_find(ts, trail, cycle->constant, budget, arena);
-  cycle->advice = unfairness_advise(ts->shape, cycle, arena);
+  cycle->advice = unfairness_advise(ts->shape, cycle, assumed, arena);
   return true;
 }
 
 /* There is no explanation for the errors of Petri nets from SEARCH_UNBOUNDED on, or if no trail
  * was built. */
-bool why_find(const struct ts *ts, const struct search_error *error, struct budget *budget,
-              struct arena *arena, struct why *why) {
+bool why_find(const struct ts *ts, const struct search_error *error,
+              enum search_fairness assumed, struct budget *budget, struct arena *arena,
+              struct why *why) {
   const size_t stride = ts_stride(ts->shape) + 8u;
   struct analysis f = {.ts = ts, .arena = arena};
   *why = (struct why){.is_of_claim = ts->shape->product_of != NULL &&
@@ -252,10 +264,9 @@ bool why_find(const struct ts *ts, const struct search_error *error, struct budg
     return source->find(source, ts, &error->trail, &why->observations);
   }
   if (error->trail.initial != TS_NONE && error->trail.n_cycle > 0) {
-    const struct claim_blame blame = search_trail_failing(ts, &error->trail, arena);
-    why->failing = blame.values;
+    why->failing = find_failing_copy(ts, &error->trail, arena, why);
     why->reordering = reordering_find(ts, error, NULL, budget, arena);
-    return explain_cycle(ts, &error->trail, &blame, budget, arena, &why->cycle) ||
+    return explain_cycle(ts, &error->trail, assumed, budget, arena, why) ||
            why->reordering.rating != NULL || why->failing != NULL;
   }
   f.removed.capacity = MAX_REMOVED;

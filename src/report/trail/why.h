@@ -26,6 +26,7 @@ struct why {
   const char *values;           /* those that caused a failure or that a claim reads, or NULL */
   struct writers writers;       /* the steps that last wrote `values` */
   const char *failing;          /* the values for which a formula fails on a lasso, or NULL */
+  uint64_t unblamed;            /* a bit for each proposition that only other copies read */
   struct bad_step step;
   struct cycle cycle;
   struct observations observations;
@@ -35,10 +36,10 @@ struct why {
   enum ts_lack lack; /* if the error is the use of a channel variable that holds none */
 };
 
-/* Replays the error's trail. The result lives in the arena, which jumps to its guard if memory
- * runs out. False if there is no explanation. */
-bool why_find(const struct ts *, const struct search_error *, struct budget *, struct arena *,
-              struct why *);
+/* Replays the error's trail, which was found under this fairness. The result lives in the
+ * arena, which jumps to its guard if memory runs out. False if there is no explanation. */
+bool why_find(const struct ts *, const struct search_error *, enum search_fairness,
+              struct budget *, struct arena *, struct why *);
 
 /* Prints what follows the last step of a counterexample: the explanation, which may be NULL,
  * and the summary of the steps that were not shown. */

@@ -59,13 +59,15 @@ static bool cycles_in(const struct ts *ts, const struct search_trail *trail,
   return memcmp(start, end, start_length) == 0;
 }
 
-/* Writes the letter of each state of a lasso but the last, over all atoms of the formula. */
+/* Writes the letter of each state of a run, over all atoms of the formula. The last state of a
+ * lasso is left out. */
 static void read_letters(const struct ts *ts, const struct claim_whole *whole,
                          const struct search_trail *trail, struct ts_batch *rows,
                          uint64_t *letter) {
   struct search_walk walk;
   uint32_t fault;
-  for (walk_begin(&walk, ts, trail, rows); search_walk_next(&walk) && walk.n < trail->n_events;)
+  const uint32_t n = trail->n_events + (trail->n_cycle == 0 ? 1 : 0);
+  for (walk_begin(&walk, ts, trail, rows); search_walk_next(&walk) && walk.n < n;)
     for (uint32_t i = 0; i < whole->n_atoms; i += 64)
       *letter++ = ts_code(ts)->letter(ts, walk.state, walk.length, whole->first_atom + i,
                                       MIN_OF(64u, whole->n_atoms - i), &fault);
@@ -115,15 +117,16 @@ struct claim_blame search_trail_failing(const struct ts *ts, const struct search
   if (claim == NULL || claim->copies == NULL)
     return (struct claim_blame){0};
   const struct claim_whole *whole = &claim->copies->whole;
-  const uint32_t n = trail->n_events;
+  const uint32_t n_cycle = MAX_OF(trail->n_cycle, 1); /* a finite run repeats its last state */
+  const uint32_t n = trail->n_events - trail->n_cycle + n_cycle;
   const size_t words = (whole->n_atoms + 63) / 64;
   uint64_t *letter = ARENA_ARRAY(arena, n * words + 1, uint64_t);
   if (!walk_open(&rows, &bytes, ts->shape, arena_budget(arena)))
     return (struct claim_blame){0};
   read_letters(ts, whole, trail, &rows, letter);
   walk_close(&rows, bytes, arena_budget(arena));
-  return claim->copies->failing(
-      whole->formula, &(struct claim_lasso){n, n - trail->n_cycle, words, letter}, arena);
+  return claim->copies->failing(whole->formula,
+                                &(struct claim_lasso){n, n - n_cycle, words, letter}, arena);
 }
 
 bool worker_trail_cycles(struct worker *w, const struct search_trail *trail) {

@@ -57,10 +57,11 @@ struct ts_event_prefix {
   uint8_t *after; /* receives the state that they reach, without a claim; or NULL */
 };
 
-/* A value that did not fit where it was stored or sent. */
+/* A value that did not fit where it was stored or sent, or an operation in a condition whose
+ * result did not fit an int. */
 struct ts_wrap {
-  const char *target;           /* the variable, or the channel; valid only during the call */
-  const struct ts_scope *scope; /* the scope of `target` */
+  const char *target; /* the variable, channel or operation; valid only during the call */
+  const struct ts_scope *scope; /* the scope of `target`; NULL for an operation */
   uint32_t field;               /* the message's field, from 1; 0 for a variable */
   int64_t value;
   int64_t stored, low, high; /* what became of it, and the range of the target */
@@ -153,6 +154,7 @@ struct ts_growth {
 struct ts_handler {
   uint32_t root; /* the location that stands for the handler around this one, or TS_NONE */
   uint32_t first_line, last_line;
+  bool is_busy; /* the location is in a loop, and its template acts on others in one */
   const char *file;
 };
 

@@ -2,6 +2,7 @@
 #include "ts/describe/midway.h"
 
 #include "ts/describe/explain.h"
+#include "ts/fairness.h"
 
 #include <string.h>
 
@@ -97,7 +98,7 @@ void midway_close(struct midway *m) {
 }
 
 void midway_add(struct midway *m, const uint8_t *state, uint64_t weight) {
-  uint32_t n_live = 0;
+  uint32_t n_busy = 0;
   bool is_midway = false;
   if (m == NULL)
     return;
@@ -108,7 +109,7 @@ void midway_add(struct midway *m, const uint8_t *state, uint64_t weight) {
     const int64_t at = ts_value(&m->shape->slot[slot], state);
     if (!ts_slot_exists(m->shape, slot, state) || at >= i->location->n_values)
       continue;
-    n_live++;
+    n_busy += m->handler[i->first + at].is_busy;
     const uint32_t root = m->handler[i->first + at].root;
     if (root == TS_NONE)
       continue;
@@ -117,7 +118,7 @@ void midway_add(struct midway *m, const uint8_t *state, uint64_t weight) {
     count->sample = m->samples;
     is_midway = true;
   }
-  m->states += is_midway && n_live > 1 ? weight : 0;
+  m->states += is_midway && n_busy > 1 ? weight : 0;
 }
 
 static void insert(struct midway_table *t, struct midway_handler h) {
@@ -137,8 +138,8 @@ struct midway_table midway_rank(const struct midway *m) {
       const struct ts_handler *h = &m->handler[own->first + k];
       const uint64_t states = m->count[own->first + k].states;
       if (states > 0)
-        insert(&t, (struct midway_handler){type_of(own), h->file, h->first_line, h->last_line,
-                                           states});
+        insert(&t, (struct midway_handler){ts_written_type(own->location->scope.owner), h->file,
+                                           h->first_line, h->last_line, states});
     }
   }
   return t;

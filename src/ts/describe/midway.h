@@ -19,7 +19,7 @@ struct midway_handler {
 };
 
 struct midway_table {
-  uint64_t states; /* with a process in the middle of any handler, and another process */
+  uint64_t states; /* with a process in the middle of any handler, while two are busy */
   uint32_t n;
   struct midway_handler handler[MIDWAY_LISTED]; /* the handlers with the most states first */
 };

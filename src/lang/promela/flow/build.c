@@ -358,6 +358,7 @@ static struct flow_node *build_choice(struct flow *f, const struct promela_stmt 
   for (uint32_t i = 0; i < stmt->options.n; i++) {
     struct flow_sequence *option = build_sequence(f, stmt->options.at[i]);
     option->fairness = stmt->options.at[i]->fairness;
+    option->choice = stmt->options.at[i]->choice;
     push_part(f, &node->parts, option);
   }
   for (uint32_t i = 0; i < node->parts.n && f->proctype->kind != PROMELA_NEVER; i++)
@@ -453,6 +454,7 @@ static struct flow_node *build_for(struct flow *f, struct flow_sequence *s,
   struct flow_node *node = new_node(f, FLOW_CHOICE, stmt);
   node->is_loop = true;
   push_part(f, &node->parts, build_exit(f, stmt, parts.otherwise));
+  node->parts.at[0]->choice = stmt->head->choice;
   push_part(f, &node->parts, finish_sequence(iteration));
   if (stmt->kind == PROMELA_SELECT && is_plain_select(stmt)) {
     struct flow_sequence *first = node->parts.at[0];
@@ -473,6 +475,7 @@ static struct flow_node *build_select(struct flow *f, struct flow_sequence *s,
   for (int32_t i = 0; i < (int32_t)n; i++) {
     struct flow_sequence *option = ARENA_NEW(f->arena, struct flow_sequence);
     add_statement(f, option, synthetic_choice(f->arena, stmt, stmt->a->value + i));
+    option->choice = stmt->head->choice;
     push_part(f, &node->parts, finish_sequence(option));
   }
   return node;

@@ -7,6 +7,7 @@
 #include "lang/promela/flow/flow.h"
 
 #include "lang/promela/parse/remark.h"
+#include "ts/fairness.h"
 
 #include <assert.h>
 #include <string.h>
@@ -18,11 +19,6 @@ static bool is_dead(const struct flow_node *choice, const struct flow_node *opti
 }
 
 /* ---- edges ---- */
-
-static void push_edge(struct flow *f, struct flow_edges *list, const struct flow_node *origin,
-                      const struct ir_marked *marked) {
-  *ARENA_PUSH(f->arena, list) = (struct flow_edge){.origin = origin, .marked = marked};
-}
 
 /* Adds the mark of an option, which may be NULL, to those around it. */
 static const struct ir_marked *add_mark(struct flow *f, const struct ir_fairness *mark,
@@ -44,6 +40,8 @@ static const struct ir_marked *add_mark(struct flow *f, const struct ir_fairness
 static void refuse_atomic_marks(struct flow *f, const struct flow_node *node) {
   for (uint32_t i = 0; i < node->edges.n && node->sequence != 0; i++) {
     const struct ir_marked *marked = node->edges.at[i].marked;
+    if (node->edges.at[i].choice != NULL)
+      node->edges.at[i].choice->kind = TS_CHOICE_ATOMIC;
     if (marked == NULL || !promela_is_new_remark(f->model, marked->mark->span, "atomic"))
       continue;
     diag_error(f->diag, marked->mark->span,
@@ -55,11 +53,15 @@ static void refuse_atomic_marks(struct flow *f, const struct flow_node *node) {
 /* The first steps of an escape would begin the option too, but other options may share them.
  * The option has the edges from `first` on. */
 static void refuse_marked_escapes(struct flow *f, const struct flow_node *choice,
-                                  const struct ir_fairness *mark, const struct flow_edges *list,
-                                  uint32_t first) {
-  for (uint32_t i = first; mark != NULL && i < list->n; i++) {
-    if (list->at[i].origin->escapes.n <= choice->escapes.n ||
-        !promela_is_new_remark(f->model, mark->span, "unless"))
+                                  const struct flow_sequence *option,
+                                  const struct flow_edges *list, uint32_t first) {
+  const struct ir_fairness *mark = option->fairness;
+  for (uint32_t i = first; i < list->n; i++) {
+    if (list->at[i].origin->escapes.n <= choice->escapes.n)
+      continue;
+    if (option->choice != NULL)
+      option->choice->kind = TS_CHOICE_OTHER;
+    if (mark == NULL || !promela_is_new_remark(f->model, mark->span, "unless"))
       continue;
     diag_error(f->diag, mark->span,
                "an option with a mark of fairness cannot begin with an unless");
@@ -88,23 +90,30 @@ static void postpone_else(struct flow *f, struct flow_edge *edge, uint32_t from,
   edge[n - 1] = e;
 }
 
-/* Appends the first step of each option, descending into nested choices and blocks. */
+/* Appends the first step of each option, descending into nested choices and blocks. `outer` has
+ * what the options around the choice give to its edges. */
 static void add_options(struct flow *f, struct flow_edges *list, const struct flow_node *choice,
-                        const struct ir_marked *outer) {
+                        struct flow_edge outer) {
   uint32_t own_else = UINT32_MAX;
   for (uint32_t i = 0; i < choice->parts.n; i++) {
-    const struct flow_node *option = flow_start(choice->parts.at[i]);
+    const struct flow_sequence *part = choice->parts.at[i];
+    const struct flow_node *option = flow_start(part);
     if (is_dead(choice, option))
       continue;
     if (own_else == UINT32_MAX && is_else(option))
       own_else = list->n;
-    const struct ir_marked *marked = add_mark(f, choice->parts.at[i]->fairness, outer);
+    if (part->choice != NULL && outer.choice != NULL)
+      part->choice->outer = outer.choice;
+    const struct flow_edge edge = {.origin = option,
+                                   .marked = add_mark(f, part->fairness, outer.marked),
+                                   .choice =
+                                       part->choice != NULL ? part->choice : outer.choice};
     const uint32_t first = list->n;
     if (flow_is_choice(option))
-      add_options(f, list, option, marked);
+      add_options(f, list, option, edge);
     else if (option->kind != FLOW_UNLESS)
-      push_edge(f, list, option, marked);
-    refuse_marked_escapes(f, choice, choice->parts.at[i]->fairness, list, first);
+      *ARENA_PUSH(f->arena, list) = edge;
+    refuse_marked_escapes(f, choice, part, list, first);
   }
   if (own_else != UINT32_MAX)
     postpone_else(f, list->at, own_else, list->n);
@@ -124,9 +133,9 @@ static void note_inner_else(struct flow *f, const struct flow_node *node) {
 
 static void find_edges(struct flow *f, struct flow_node *node) {
   if (flow_is_choice(node))
-    add_options(f, &node->edges, node, NULL);
+    add_options(f, &node->edges, node, (struct flow_edge){0});
   else if (node->kind != FLOW_UNLESS)
-    push_edge(f, &node->edges, node, NULL);
+    *ARENA_PUSH(f->arena, &node->edges) = (struct flow_edge){.origin = node};
 }
 
 const struct flow_edges *flow_guards(const struct flow_node *dstep, struct flow_node **inside) {
@@ -174,7 +183,8 @@ static void add_escape(struct flow *f, struct flow_edges *list, const struct flo
     (void)ARENA_PUSH(f->arena, list);
     for (uint32_t j = list->n - 1; j > 0; j--)
       list->at[j] = list->at[j - 1];
-    list->at[0] = (struct flow_edge){origin, start->number, start->edges.at[i].marked};
+    list->at[0] = start->edges.at[i];
+    list->at[0].escape = start->number;
   }
   for (uint32_t i = list->n - before; i-- > 0;)
     if (is_else(list->at[i].origin))

@@ -47,6 +47,7 @@ struct flow_sequence {
   struct flow_node *first, *last;
   struct flow_node *extent; /* the last node of its own; `last` may be a JOIN appended later */
   const struct ir_fairness *fairness; /* the mark of an option, or NULL */
+  struct ts_choice *choice;           /* that an option stands for, or NULL */
 };
 
 struct flow_sequences {
@@ -59,6 +60,7 @@ struct flow_edge {
   const struct flow_node *origin; /* the node whose step the edge executes */
   uint32_t escape;                /* number of the escape sequence's first node, or 0 */
   const struct ir_marked *marked; /* as in struct ir_edge, and in the model's arena */
+  struct ts_choice *choice;       /* likewise */
 };
 
 struct flow_edges {

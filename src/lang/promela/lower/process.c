@@ -7,6 +7,7 @@
  */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
+#include "ts/fairness.h"
 
 #include <assert.h>
 
@@ -291,6 +292,15 @@ static bool check_positions(struct process_builder *m, const struct flow_node *n
   return true;
 }
 
+static const struct ts_choice *choice_of_message(struct process_builder *m,
+                                                 const struct flow_node *node,
+                                                 const struct flow_edge *e) {
+  struct ts_choice *choice = ARENA_NEW(m->l->arena, struct ts_choice);
+  choice->kind = node->sequence != 0 ? TS_CHOICE_ATOMIC : TS_CHOICE_MESSAGE;
+  choice->outer = e->choice;
+  return choice;
+}
+
 static void push_edges(struct process_builder *m, uint32_t from, const struct flow_node *node) {
   if (node->dstep == NULL)
     refuse_second_else(m, node);
@@ -309,8 +319,11 @@ static void push_edges(struct process_builder *m, uint32_t from, const struct fl
       else
         push_step(m, from, e->origin)->escape = e->escape;
     m->l->position = 0;
-    for (uint32_t k = first; k < m->edges.n; k++)
+    const struct ts_choice *choice = n > 1 ? choice_of_message(m, node, e) : e->choice;
+    for (uint32_t k = first; k < m->edges.n; k++) {
       m->edges.at[k].marked = e->marked;
+      m->edges.at[k].choice = choice;
+    }
   }
 }
 

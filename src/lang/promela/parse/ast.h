@@ -105,7 +105,8 @@ enum promela_stmt_kind {
 struct promela_sequence {
   struct span span;
   const struct ir_fairness
-      *fairness; /* the mark of an option, which others may share; or NULL */
+      *fairness;            /* the mark of an option, which others may share; or NULL */
+  struct ts_choice *choice; /* of an option that the text contains; else NULL */
   struct promela_stmt **at;
   uint32_t n, capacity;
 };
@@ -128,6 +129,7 @@ struct promela_text {
 /* The parts of a for or select head. */
 struct promela_loop_head {
   struct promela_text target, a, b;
+  struct ts_choice *choice; /* of a select */
 };
 
 struct promela_stmt {

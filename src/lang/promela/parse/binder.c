@@ -49,7 +49,7 @@ static bool finds_question(struct promela_parser *p) {
          !promela_at(p, PROMELA_T_LBRACKET);
 }
 
-enum range_kind { NO_RANGE, OF_NUMBERS, OF_MESSAGES };
+enum range_kind { NO_RANGE, WITHOUT_DOTS, OF_NUMBERS, OF_MESSAGES };
 
 /* What begins this many tokens ahead. */
 static enum range_kind range_ahead(struct promela_parser *p, uint32_t n_tokens) {
@@ -61,7 +61,7 @@ static enum range_kind range_ahead(struct promela_parser *p, uint32_t n_tokens) 
   if (!promela_take(p, PROMELA_T_NAME))
     kind = NO_RANGE;
   else if (promela_at_word(p, "in") || promela_at(p, PROMELA_T_COLON))
-    kind = !promela_take(p, PROMELA_T_COLON) || finds_dots(p) ? OF_NUMBERS : NO_RANGE;
+    kind = !promela_take(p, PROMELA_T_COLON) || finds_dots(p) ? OF_NUMBERS : WITHOUT_DOTS;
   else if (finds_question(p))
     kind = OF_MESSAGES;
   p->n_silent--;
@@ -70,11 +70,17 @@ static enum range_kind range_ahead(struct promela_parser *p, uint32_t n_tokens) 
   return kind;
 }
 
+/* `(NAME : …` without dots may be an argument such as P:x. Unless the word has another meaning,
+ * it is a faulty range. */
 bool promela_at_binder(struct promela_parser *p, const char *word) {
-  if (!promela_at_word(p, word) || promela_peek(p)->kind != PROMELA_T_LPAREN ||
-      promela_intern_text(p, word)->inline_def != NULL)
+  if (!promela_at_word(p, word) || promela_peek(p)->kind != PROMELA_T_LPAREN)
     return false;
-  return range_ahead(p, 2) != NO_RANGE;
+  const struct promela_name *name = promela_intern_text(p, word);
+  if (name->inline_def != NULL)
+    return false;
+  const enum range_kind kind = range_ahead(p, 2);
+  return kind == WITHOUT_DOTS ? name->binding == NULL && promela_other_meaning(name) == NULL
+                              : kind != NO_RANGE;
 }
 
 /* ---- ranges ---- */
@@ -83,6 +89,41 @@ struct range {
   int64_t first, last;
   bool is_fixed; /* it has written ends, which are the same wherever this text is read */
 };
+
+bool promela_refuse_type_as_range(struct promela_parser *p) {
+  if (p->token.kind < PROMELA_T_TYPE_BIT)
+    return false;
+  struct promela_type type = {.base = PROMELA_MTYPE};
+  const bool is_mtype = promela_at(p, PROMELA_T_TYPE_MTYPE);
+  const bool is_bit = promela_at(p, PROMELA_T_TYPE_BIT) || promela_at(p, PROMELA_T_TYPE_BOOL);
+  if (!promela_error(p, p->token.position, "a type is not a range"))
+    return true;
+  promela_advance(p);
+  const char *end[2] = {is_bit ? "0" : "first", is_bit ? "1" : "last"};
+  const uint32_t n = is_mtype && promela_parse_subtype(p, &type) ? type.mtype->symbols.n : 0;
+  for (uint32_t i = 0; i < n; i++) {
+    const struct promela_symbol *s = type.mtype->symbols.at[i];
+    end[0] = s->value == 1 ? s->name : end[0];
+    end[1] = s->value == (int32_t)n ? s->name : end[1];
+  }
+  promela_hint(p, "write its ends, as in ': %s .. %s'", end[0], end[1]);
+  return true;
+}
+
+bool promela_expect_dots(struct promela_parser *p, const struct promela_expr *first) {
+  if (!promela_at(p, PROMELA_T_RPAREN) && !promela_at(p, PROMELA_T_COMMA) &&
+      !promela_at_word(p, "where"))
+    return promela_expect(p, PROMELA_T_DOTS, "between the ends of the range");
+  const char *text = source_squeeze(p->arena, first->span, 40);
+  const bool is_bare = ir_arity(promela_operator(first)) == 2 && !first->parenthesised;
+  if (!promela_error(p, promela_position_of(first), "a range needs two ends, not a count"))
+    return false;
+  if (first->kind == PROMELA_CONST && *text >= '0' && *text <= '9')
+    promela_hint(p, "write ': 0 .. %lld'", (long long)first->value - 1);
+  else
+    promela_hint(p, is_bare ? "write ': 0 .. (%s) - 1'" : "write ': 0 .. %s - 1'", text);
+  return false;
+}
 
 /* Returns the expression, or NULL after an error. */
 static const struct promela_expr *parse_bound(struct promela_parser *p, int64_t *bound) {
@@ -142,12 +183,20 @@ static bool find_later_pids(struct promela_parser *p, struct promela_name *name)
   return name->has_pids;
 }
 
+#define OTHER_VALUES                                                                           \
+  "'in' gives the pids of a proctype; other values are written (i : first .. last)"
+
 /* in PROCTYPE. Whether some `run` starts it is known only at the end, so resolve.c reports
  * that, and an empty range. */
 static bool parse_pids(struct promela_parser *p, struct range *range) {
   promela_advance(p);
-  if (!promela_at(p, PROMELA_T_NAME))
-    return promela_unexpected(p, "the name of a proctype after 'in'");
+  if (promela_refuse_type_as_range(p))
+    return false;
+  if (!promela_at(p, PROMELA_T_NAME)) {
+    if (promela_error(p, p->token.position, "expected the name of a proctype after 'in'"))
+      promela_hint(p, OTHER_VALUES);
+    return false;
+  }
   struct promela_name *name = promela_intern(p, p->token.text, p->token.length);
   if (name->proctype != NULL && !name->has_pids) {
     name->first_pid = 0;
@@ -158,8 +207,7 @@ static bool parse_pids(struct promela_parser *p, struct range *range) {
   }
   if (!name->has_pids && !find_later_pids(p, name)) {
     if (promela_error(p, p->token.position, "there is no active proctype '%s'", name->text))
-      promela_hint(p, "'in' gives the pids of a proctype; other values are written "
-                      "(i : first .. last)");
+      promela_hint(p, OTHER_VALUES);
     return false;
   }
   if (!name->is_range)
@@ -178,14 +226,14 @@ static bool parse_range(struct promela_parser *p, struct range *range) {
   if (promela_at_word(p, "in"))
     return parse_pids(p, range);
   if (!promela_expect(p, PROMELA_T_COLON, "and a range, or 'in' and a proctype") ||
-      (first = parse_bound(p, &range->first)) == NULL ||
-      !promela_expect(p, PROMELA_T_DOTS, "between the ends of the range") ||
-      (last = parse_bound(p, &range->last)) == NULL)
+      promela_refuse_type_as_range(p) || (first = parse_bound(p, &range->first)) == NULL ||
+      !promela_expect_dots(p, first) || (last = parse_bound(p, &range->last)) == NULL)
     return false;
   range->is_fixed = p->n_bound_uses == n_uses;
   for (uint32_t i = begin; i < p->log.n; i++)
     range->is_fixed &= p->log.at[i].replaces == NULL;
-  range->is_fixed = range->is_fixed && promela_check_names_range(p, first, last);
+  const bool has_bound_names = first->is_bound || last->is_bound;
+  range->is_fixed &= has_bound_names || promela_check_names_range(p, first, last);
   return true;
 }
 
@@ -376,7 +424,7 @@ static bool parse_pattern(struct promela_parser *p, struct message *m) {
     if (!parse_field(p, m))
       return false;
     goes_on = promela_at(p, PROMELA_T_LPAREN) ||
-              (promela_at(p, PROMELA_T_COMMA) && range_ahead(p, 1) == NO_RANGE);
+              (promela_at(p, PROMELA_T_COMMA) && range_ahead(p, 1) <= WITHOUT_DOTS);
     depth += promela_at(p, PROMELA_T_LPAREN);
     if (goes_on)
       promela_advance(p);

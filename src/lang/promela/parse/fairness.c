@@ -6,6 +6,8 @@
  */
 #include "lang/promela/parse/parser.h"
 
+#include "ts/fairness.h"
+
 static bool at_word_of_mark(const struct promela_parser *p) {
   return promela_at_word(p, "fair") || promela_at_word(p, "strongly") ||
          promela_at_word(p, "unfair");
@@ -86,4 +88,68 @@ struct ir_fairness *promela_parse_option_mark(struct promela_parser *p,
     mark->index = p->proctype->n_option_marks++;
   }
   return mark;
+}
+
+/* ---- where a mark belongs ---- */
+
+static bool is_taken(struct promela_parser *p, const char *word) {
+  const struct promela_name *name = promela_intern_text(p, word);
+  bool is_bound = false;
+  for (const struct promela_bound *b = p->bound; b != NULL; b = b->previous)
+    is_bound |= b->name == name;
+  return is_bound || name->binding != NULL || promela_other_meaning(name) != NULL;
+}
+
+/* An option in the body of a macro is shown there, unless it has prefixes. */
+struct ts_choice *promela_option_choice(struct promela_parser *p,
+                                        struct promela_option_head head,
+                                        const struct ir_fairness *mark) {
+  if (p->n_dry > 0)
+    return NULL;
+  const bool is_in_macro = head.spelled.source != NULL;
+  const struct span sign = is_in_macro ? head.spelled : head.sign;
+  const struct span next = is_in_macro ? p->token.position.spelled : promela_place(&p->token);
+  const struct span body =
+      head.has_prefix ? head.body : (struct span){sign.source, sign.end, sign.end};
+  if (mark == NULL)
+    head.mark = (struct span){body.source, body.begin, body.begin};
+  const bool is_written = sign.source != NULL && body.source == sign.source &&
+                          head.mark.source == sign.source && sign.end <= head.mark.begin &&
+                          head.mark.begin <= head.mark.end && head.mark.end <= body.begin &&
+                          (!head.has_prefix || (!is_in_macro && head.prefix_end <= body.begin));
+  struct ts_choice *choice = ARENA_NEW(p->arena, struct ts_choice);
+  choice->kind = TS_CHOICE_OTHER;
+  if (!is_written || is_taken(p, "fair") || is_taken(p, "strongly"))
+    return choice;
+  const bool has_end = next.source == sign.source && next.begin > body.begin;
+  *choice = (struct ts_choice){
+      .kind = TS_CHOICE_OPTION,
+      .is_strong = mark != NULL && mark->kind == IR_STRONGLY_FAIR,
+      .mark = head.mark.begin,
+      .mark_end = head.mark.end,
+      .body = body.begin,
+      .text = {sign.source, sign.begin, has_end ? next.begin : sign.source->length}};
+  return choice;
+}
+
+/* Bounds that are not constant go into a `where`, and the author must supply the range. */
+struct ts_choice *promela_select_choice(struct promela_parser *p,
+                                        const struct promela_stmt *select) {
+  const struct promela_loop_head *head = select->head;
+  const char *v = "v", *a = head->a.shown, *b = head->b.shown;
+  int32_t value;
+  if (p->n_dry > 0)
+    return NULL;
+  for (uint32_t i = 2; is_taken(p, v); i++)
+    v = arena_printf(p->tree, "v%u", i);
+  const char *range =
+      promela_fold(select->a, &value) && promela_fold(select->b, &value)
+          ? arena_printf(p->tree, "%s .. %s", a, b)
+          : arena_printf(p->tree, "first .. last where %s <= %s && %s <= %s", a, v, v, b);
+  struct ts_choice *choice = ARENA_NEW(p->arena, struct ts_choice);
+  *choice = (struct ts_choice){
+      .kind = TS_CHOICE_VALUE,
+      .family = arena_printf(p->arena, "if :: any (%s : %s) strongly fair %s = %s fi", v, range,
+                             head->target.shown, v)};
+  return choice;
 }

@@ -183,6 +183,20 @@ void promela_open_option(struct promela_parser *p, struct promela_sequence *sequ
   negate_first_test(p, sequence);
 }
 
+struct promela_sequence *promela_parse_option(struct promela_parser *p,
+                                              struct promela_option_head head,
+                                              const struct ir_fairness *mark) {
+  head.body = promela_place(&p->token);
+  head.prefix_end = p->last_place.end;
+  struct promela_sequence *option = p->grammar->sequence(p);
+  if (option == NULL)
+    return NULL;
+  option->fairness = mark;
+  option->choice = promela_option_choice(p, head, mark);
+  promela_open_option(p, option);
+  return option;
+}
+
 struct joining {
   const struct promela_copy *copy;
   struct promela_expr *where;
@@ -272,6 +286,7 @@ static bool check_where(struct promela_parser *p, const struct promela_copy *cop
 struct family {
   struct promela_options *options;
   const struct ir_fairness *fairness;
+  struct promela_option_head head;
 };
 
 static bool parse_rest(struct promela_parser *, const struct promela_copy *, struct family);
@@ -295,7 +310,9 @@ static bool parse_rest(struct promela_parser *p, const struct promela_copy *copy
                        struct family family) {
   if (promela_at_marked_option(p)) {
     const uint32_t first = family.options->n;
+    family.head.mark = promela_place(&p->token);
     struct ir_fairness *mark = promela_parse_option_mark(p, family.fairness);
+    family.head.mark.end = promela_place(&p->token).begin;
     family.fairness = mark;
     if (mark == NULL || !parse_rest(p, copy, family))
       return mark == NULL && promela_stop(p);
@@ -313,11 +330,9 @@ static bool parse_rest(struct promela_parser *p, const struct promela_copy *copy
     return promela_stop(p);
   }
   p->is_at_guard = true;
-  struct promela_sequence *option = p->grammar->sequence(p);
+  struct promela_sequence *option = promela_parse_option(p, family.head, family.fairness);
   if (option == NULL)
     return false;
-  option->fairness = family.fairness;
-  promela_open_option(p, option);
   const struct promela_stmt *start = opening(option);
   if (copy != NULL && start != NULL && start->kind == PROMELA_ELSE) {
     if (promela_error(p, (struct promela_position){.span = start->span, .call = start->call},
@@ -335,10 +350,11 @@ bool promela_at_prefix(struct promela_parser *p) {
 }
 
 /* An empty family becomes the option `false`, so that no selection is without options. */
-bool promela_parse_prefixed(struct promela_parser *p, struct promela_options *options) {
+bool promela_parse_prefixed(struct promela_parser *p, struct promela_options *options,
+                            struct promela_option_head head) {
   const struct promela_position begin = p->token.position;
   const uint32_t before = options->n;
-  if (!parse_rest(p, NULL, (struct family){options, NULL}))
+  if (!parse_rest(p, NULL, (struct family){options, NULL, head}))
     return false;
   if (options->n == before) {
     struct promela_stmt *never = generated(p, PROMELA_EXPR, begin, "false");

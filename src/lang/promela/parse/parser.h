@@ -484,6 +484,10 @@ void promela_end_form(struct promela_parser *, bool is_outermost);
 bool promela_allow_form(struct promela_parser *, const char *what);
 /* True if the current token is this word, and a binder follows. */
 bool promela_at_binder(struct promela_parser *, const char *word);
+/* For any range. The first is true, after an error, if a type stands in its place. The second
+ * consumes the `..` after its first end, or is false after an error. */
+bool promela_refuse_type_as_range(struct promela_parser *);
+bool promela_expect_dots(struct promela_parser *, const struct promela_expr *first);
 
 /* One choice of values. The result of a dry one is to be dropped. */
 struct promela_copy {
@@ -515,8 +519,21 @@ void promela_parse_let(struct promela_parser *);
 struct promela_expr *promela_parse_let_call(struct promela_parser *, struct promela_let *);
 /* True at the `any` or the mark of fairness that may follow `::`. */
 bool promela_at_prefix(struct promela_parser *);
+/* The places of what precedes the sequence of an option, as by promela_place(). */
+struct promela_option_head {
+  struct span sign, spelled; /* the `::`, and that in the macro that it comes from, if any */
+  struct span mark;          /* with the space after it */
+  struct span body;          /* the first token of the sequence */
+  uint32_t prefix_end;
+  bool has_prefix;
+};
 /* Parses an option that begins with these, and appends the members of its family. */
-bool promela_parse_prefixed(struct promela_parser *, struct promela_options *);
+bool promela_parse_prefixed(struct promela_parser *, struct promela_options *,
+                            struct promela_option_head);
+/* Parses the sequence of an option. Its mark may be NULL. */
+struct promela_sequence *promela_parse_option(struct promela_parser *,
+                                              struct promela_option_head,
+                                              const struct ir_fairness *mark);
 /* Parses an `each` into a node fresh from promela_new_stmt(). */
 bool promela_parse_each(struct promela_parser *, struct promela_stmt *);
 /* True of a block without a step, which only an empty `each` makes. */
@@ -537,6 +554,10 @@ bool promela_at_marked_option(struct promela_parser *);
 struct ir_fairness *promela_parse_fairness(struct promela_parser *);
 struct ir_fairness *promela_parse_option_mark(struct promela_parser *,
                                               const struct ir_fairness *earlier);
+/* For the option, or the range of a select, that has just been read. NULL in a dry pass. */
+struct ts_choice *promela_option_choice(struct promela_parser *, struct promela_option_head,
+                                        const struct ir_fairness *mark);
+struct ts_choice *promela_select_choice(struct promela_parser *, const struct promela_stmt *);
 
 /* ---- steps.c ---- */
 
@@ -627,6 +648,9 @@ void promela_check_model(struct promela_parser *);
 /* False if the ends of a range are names of an mtype in the wrong order, which it reports. */
 bool promela_check_names_range(struct promela_parser *, const struct promela_expr *first,
                                const struct promela_expr *last);
+/* If they are, adds the hint on their order to the last message. */
+void promela_hint_at_names_range(struct promela_parser *, const struct promela_expr *first,
+                                 const struct promela_expr *last);
 /* Warns of a `for` over constants that never runs. */
 void promela_warn_of_empty_range(struct promela_parser *, const struct promela_stmt *);
 /* Reports if `outer`, which the declaration of `local` shadows, is a global. */
@@ -635,7 +659,7 @@ void promela_warn_of_hiding(struct promela_parser *, const struct promela_variab
 /* Called for each use of a variable. If a property reads a global, reports the locals of that
  * name, which may be declared before it. */
 void promela_warn_of_namesakes(struct promela_parser *, const struct promela_variable *);
-/* Warns if the type of its variable decides a comparison. */
+/* Warns if the type of its variable decides a comparison, or if its sides are the same. */
 void promela_warn_of_constant(struct promela_parser *, const struct promela_expr *);
 /* Report an mtype name where another type is declared: as the value of a variable (either may
  * be NULL), in == or !=, in a send, receive or poll, and as an argument of a resolved run. */

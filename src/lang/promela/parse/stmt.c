@@ -31,11 +31,13 @@ static bool at_literal(struct promela_parser *p, enum promela_token_kind end) {
 static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt,
                         struct promela_loop_head *head) {
   promela_advance(p);
+  if (promela_refuse_type_as_range(p))
+    return false;
   uint32_t begin = p->log.n;
   const bool is_literal = at_literal(p, PROMELA_T_DOTS) && p->token.position.call == NULL;
   stmt->a = promela_parse_expr(p);
   head->a = promela_show_part(p, begin, stmt->a);
-  if (stmt->a == NULL || !promela_expect(p, PROMELA_T_DOTS, "between the ends of the range"))
+  if (stmt->a == NULL || !promela_expect_dots(p, stmt->a))
     return false;
   stmt->has_literal_bounds = is_literal && at_literal(p, PROMELA_T_RPAREN);
   begin = p->log.n;
@@ -175,6 +177,8 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
     return promela_unexpected(p, "':' and a range, first .. last");
   } else if (!parse_range(p, stmt, head)) {
     return false;
+  } else if (stmt->kind == PROMELA_SELECT) {
+    head->choice = promela_select_choice(p, stmt);
   }
   return promela_expect(p, PROMELA_T_RPAREN, "after the range") && check_index(p, stmt) &&
          (stmt->kind != PROMELA_FOR_IN || check_collection(p, stmt));
@@ -210,8 +214,9 @@ static bool promela_parse_select(struct promela_parser *p, struct promela_stmt *
   const bool is_constant = p->n_dry == 0 && promela_fold_as_spin(stmt->a, &low) &&
                            promela_fold_as_spin(stmt->b, &high);
   if (is_constant && low > high) {
-    promela_error(p, promela_position_of(stmt->a), "there is no value from %d to %d", low,
-                  high);
+    if (promela_error(p, promela_position_of(stmt->a), "there is no value from %d to %d", low,
+                      high))
+      promela_hint_at_names_range(p, stmt->a, stmt->b);
     return false;
   }
   if (p->d_step != NULL && !(is_constant && low == high) && !p->model->is_tolerant &&
@@ -289,17 +294,20 @@ static bool parse_options(struct promela_parser *p, struct promela_stmt *stmt,
     promela_unexpected(p, arena_printf(p->arena, "'::' and the first option of '%s'", word));
     return promela_stop(p);
   }
-  while (promela_take(p, PROMELA_T_OPTION)) {
+  while (promela_at(p, PROMELA_T_OPTION)) {
+    struct promela_option_head head = {.sign = promela_place(&p->token),
+                                       .spelled = p->token.position.spelled};
+    promela_advance(p);
     p->is_at_guard = true;
-    if (promela_at_prefix(p)) {
-      if (!promela_parse_prefixed(p, &stmt->options))
+    head.has_prefix = promela_at_prefix(p);
+    if (head.has_prefix) {
+      if (!promela_parse_prefixed(p, &stmt->options, head))
         return false;
       continue;
     }
-    struct promela_sequence *option = promela_parse_sequence(p);
+    struct promela_sequence *option = promela_parse_option(p, head, NULL);
     if (option == NULL)
       return false;
-    promela_open_option(p, option);
     promela_note_option(p, option);
     *ARENA_PUSH(p->tree, &stmt->options) = option;
   }

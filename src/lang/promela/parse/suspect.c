@@ -33,18 +33,29 @@ static bool is_new(struct promela_parser *p, struct span declaration, uint32_t f
 
 /* ---- loops ---- */
 
+static bool are_names_reversed(const struct promela_expr *first,
+                               const struct promela_expr *last) {
+  return first->kind == PROMELA_CONST && last->kind == PROMELA_CONST && first->symbol != NULL &&
+         last->symbol != NULL && first->value > last->value;
+}
+
+void promela_hint_at_names_range(struct promela_parser *p, const struct promela_expr *first,
+                                 const struct promela_expr *last) {
+  if (are_names_reversed(first, last))
+    diag_hint(p->diag, "the names of an mtype are numbered backwards: write %s .. %s",
+              last->symbol->name, first->symbol->name);
+}
+
 bool promela_check_names_range(struct promela_parser *p, const struct promela_expr *first,
                                const struct promela_expr *last) {
-  if (first->kind != PROMELA_CONST || last->kind != PROMELA_CONST || first->symbol == NULL ||
-      last->symbol == NULL || first->value <= last->value)
+  if (!are_names_reversed(first, last))
     return true;
   if (!is_new(p, first->span, UINT32_MAX))
     return false;
   diag_add(p->diag, diag_refusal(p->model->is_tolerant), first->span,
            "this range has no values: '%s' is %d, and '%s' is %d", first->symbol->name,
            first->value, last->symbol->name, last->value);
-  diag_hint(p->diag, "the names of an mtype are numbered backwards: write %s .. %s",
-            last->symbol->name, first->symbol->name);
+  promela_hint_at_names_range(p, first, last);
   return false;
 }
 
@@ -119,6 +130,9 @@ void promela_warn_of_constant(struct promela_parser *p, const struct promela_exp
   if (promela_is_chain(e))
     is_new(p, e->a->span, COMPARISON); /* its first link needs no message of its own */
   c.is_constant_first = promela_fold(e->a, &c.constant);
+  if (!c.is_constant_first && e->a->kind != PROMELA_C_EXPR &&
+      comparison_is_reflexive(e->a->span, e->b->span) && is_new(p, e->span, COMPARISON))
+    comparison_warn_reflexive(p->diag, e->span, c.op);
   const struct promela_expr *other = c.is_constant_first ? e->b : e->a;
   const struct promela_expr *number = c.is_constant_first ? e->a : e->b;
   const struct promela_variable *v =
