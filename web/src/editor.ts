@@ -52,6 +52,7 @@ export class Editor {
       extensions: [
         lineNumbers(), highlightActiveLineGutter(), highlightSpecialChars(), history(), bracketMatching(), lintGutter(),
         languageOf(this.files[0]?.name ?? ""), syntaxHighlighting(classHighlighter), indentation(), markField, keep,
+        EditorView.lineWrapping, // so that the badge after a long line is in view
         // Ctrl+Enter is the page's.
         keymap.of([...defaultKeymap.filter(({ key }) => key !== "Mod-Enter"), ...historyKeymap, ...searchKeymap, ...lintKeymap]),
         EditorView.contentAttributes.of({ "aria-label": `The text of ${file.name}` }),

@@ -247,9 +247,12 @@ async function start(command: (signal: AbortSignal) => Promise<Ended>, show: (en
 }
 
 function startCheck(): void {
-  let progress = "";
-  const showProgress = (line: string) => byId("progress", HTMLElement).textContent = progress = line;
-  attempt(start(signal => check(session.project, signal, showProgress), ended => results.showCheck(ended, progress)));
+  let most = 0; // searches take turns, and the line shows the current one
+  const showProgress = (line: string) => {
+    byId("progress", HTMLElement).textContent = line;
+    most = Math.max(most, Number(/(?<!sets): ([\d,]+) states/.exec(line)?.[1]?.replaceAll(",", "") ?? 0));
+  };
+  attempt(start(signal => check(session.project, signal, showProgress), ended => results.showCheck(ended, most)));
 }
 
 function startRandom(): void {

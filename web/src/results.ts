@@ -92,11 +92,11 @@ export class Results {
     this.report.append(element("ul", { className: "messages" }, ...this.editor.list(messages)));
   }
 
-  /** `progress` is the last progress line. */
-  showCheck(ended: Ended, progress: string): void {
+  /** `states` is the largest count in the progress line, or 0. */
+  showCheck(ended: Ended, states = 0): void {
     const report = reportOf(ended), trails = [...ended.made.keys()].filter(isTrailName);
     if (ended.failure !== undefined) {
-      const sofar = ended.failure === STOPPED && progress ? ` at ${progress.replace(/ states.*/, " states")}` : "";
+      const sofar = ended.failure === STOPPED && states > 0 ? ` at ${states.toLocaleString("en-US")} states` : "";
       // A trail is written only once its run has been replayed.
       if (diagnosticsOf(ended).some(d => d.message.startsWith("violated: ")))
         this.headline("violated", `violated, as noted below; the rest is undecided, because ${ended.failure}${sofar}`);
@@ -127,7 +127,7 @@ export class Results {
     if (!waiting.isConnected) return;
     if (stopped.made.size === 0 && (verdict === "verified" || verdict === "violated")) { // at the last moment
       this.clear(true);
-      this.showCheck(ended, "");
+      this.showCheck(ended);
       return;
     }
     if (profile.length > 0) waiting.replaceWith(...profile);

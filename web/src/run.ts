@@ -44,12 +44,13 @@ export class RunView {
     addEventListener("keydown", event => this.forward(event));
   }
 
-  /** Up and Down step through the run, unless the focused element has a use for them. */
+  /** Up and Down step through the run, and c shows its chart, unless the focused element has a use for the key. */
   private forward(event: KeyboardEvent): void {
-    const by = { ArrowUp: -1, ArrowDown: 1 }[event.key];
-    if (by === undefined || !this.frame?.checkVisibility() || document.activeElement?.closest("#editor, #settings label, select, pre")) return;
+    const by = { ArrowUp: -1, ArrowDown: 1 }[event.key], togglesChart = event.key === "c" && !event.ctrlKey && !event.metaKey && !event.altKey;
+    if (by === undefined && !togglesChart || !this.frame?.checkVisibility()) return;
+    if (document.activeElement?.closest(togglesChart ? "#editor, input, select" : "#editor, #settings label, select, pre")) return;
     event.preventDefault();
-    this.frame.contentWindow?.postMessage({ by }, "*");
+    this.frame.contentWindow?.postMessage(togglesChart ? { ...this.view, form: this.view.form === "chart" ? "steps" : "chart" } : { by }, "*");
   }
 
   private select(selection: Selection): void {
@@ -104,7 +105,11 @@ export class RunView {
   /** `source` is a command that has made a page. `isChosen`: the user picks the steps. */
   show(source: Ended, isChosen = false): void {
     if (isChosen || (pageOf(source)?.length ?? 0) < LARGE_PAGE) void this.addTable(source, isChosen);
-    else this.showText("This run is very long, and may slow the browser down. ", button("Show it anyway", () => void this.addTable(source, false), "link"));
+    else {
+      this.showText("This run is very long, and may slow the browser down. ", button("Show it anyway", () => void this.addTable(source, false), "link"));
+      this.source = source; // columns that are typed now ask for it too
+      this.view.isChosen = false;
+    }
   }
 
   /** If Cairn refuses the columns, the run is shown without them. */

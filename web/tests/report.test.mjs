@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./cairn.mjs";
-import { frameOf, picture, scene, sees, write } from "./scene.mjs";
+import { checks, ENDLESS, frameOf, picture, press, scene, sees, write } from "./scene.mjs";
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const model = path => readFileSync(join(ROOT, "tests", path), "utf8");
@@ -90,3 +90,76 @@ active proctype clock() { x = 3 }`);
   await page.locator("#blocked summary").click();
   assert.match(await page.locator("#blocked").innerText(), /c is empty/);
 }, LAPTOP);
+
+const SCREEN = { viewport: { width: 1280, height: 800 } };
+const BANK = `byte balance_of_account[4], pending_transfers[4], total_in_system, a, b, ab; chan c = [1] of { byte };
+active [2] proctype teller() {
+  c!1; c?_;
+  atomic { balance_of_account[_pid] = balance_of_account[_pid] + pending_transfers[_pid + 2] + 1; total_in_system++ };
+  assert(total_in_system < 2 || balance_of_account[0] + balance_of_account[1] + pending_transfers[0] == 7)
+}`;
+
+async function tabulate(page, columns) {
+  await page.locator("#columns").click();
+  await page.locator("#columns").fill(columns);
+  await page.keyboard.press("Enter");
+}
+
+scene("at 1280 by 800, nothing is cut off, squeezed or covered", async page => {
+  await press(page, "Syntax");
+  await sees(page, "#syntax", "eventually");
+  await picture(page, "syntax-1280");
+  assert(await page.locator("#syntax").evaluate(e => e.scrollWidth <= e.clientWidth));
+  const gap = await page.locator("#syntax .sheet").evaluate(e => e.nextElementSibling.getBoundingClientRect().top -
+    Math.max(...[...e.children].map(part => part.getBoundingClientRect().bottom)));
+  assert(gap < 30, `${gap} pixels follow the sheet`);
+
+  await press(page, "Result");
+  await write(page, BANK);
+  await checks(page, /^violated/);
+  await sees(frameOf(page), "#writers", "total_in_system");
+  await tabulate(page, "balance_of_account, pending_transfers, total_in_system");
+  await frameOf(page).last().locator("body.stacked #table th").first().waitFor();
+  await picture(page, "wide-table");
+  assert(await frameOf(page).last().locator("#writers td:last-child").first().evaluate(e => e.offsetWidth > 200));
+  const badge = page.locator(".cm-line[data-processes]", { hasText: "assert" });
+  assert.equal(await badge.evaluate(e => getComputedStyle(e, "::after").position), "static");
+  assert(await page.locator(".cm-scroller").evaluate(e => e.scrollWidth <= e.clientWidth));
+}, SCREEN);
+
+scene("Table takes a very long run, and misses a comma", async page => {
+  await write(page, "int i, a, b, ab; init { do :: i < 3000 -> i++ :: else -> break od; ab = 1; assert(false) }");
+  await checks(page, /^violated/);
+  await sees(page, "#run", "Show it anyway");
+  await tabulate(page, "ab");
+  await sees(frameOf(page), "#table th", "ab");
+  await tabulate(page, "a b");
+  await sees(page, "#column-error", "a comma is missing before 'b'");
+}, SCREEN);
+
+scene("c shows the chart of a run whose steps are chosen", async page => {
+  await write(page, BANK);
+  await press(page, "Step by step");
+  await page.locator(".choice").first().click();
+  await sees(page, "#verdict", "choose step 2");
+  await sees(page, ".cm-line.executed", "c!1");
+  await page.keyboard.press("c");
+  await sees(frameOf(page).last(), "#chart", "c!1");
+  await page.keyboard.press("c");
+  await frameOf(page).last().locator("#steps").waitFor();
+}, SCREEN);
+
+scene("after Stop, the headline has the largest count so far, and no other part of the progress line", async page => {
+  await write(page, `${ENDLESS}ltl often { [] <> (x != 7 || y != 7 || x == y) }\nltl far { [] (x != -5 || y != 3) }`);
+  await page.locator("#progress").evaluate(line => {
+    globalThis.counts = [];
+    new MutationObserver(() => globalThis.counts.push(/(?<!sets): ([\d,]+) states/.exec(line.textContent)?.[1] ?? "0"))
+      .observe(line, { childList: true });
+  });
+  await press(page, "Check");
+  await sees(page, "#progress", /^([3-9]|\d\d+) s, \d\/3 decided/);
+  await press(page, "Stop");
+  const most = Math.max(...await page.evaluate(() => globalThis.counts.map(text => Number(text.replaceAll(",", "")))));
+  assert.equal(await page.locator("#verdict span").last().textContent(),
+    `inconclusive: the check was stopped at ${most.toLocaleString("en-US")} states`);
+}, SCREEN);

@@ -1,7 +1,7 @@
 /* handlers.c - divides the loops of a template into handlers. See handlers.h.
  *
  * A process *rests* outside loops, at the head of an outermost loop, at a valid end, and where
- * it may wait for another process, also by polling, or searches. The other locations are
+ * it may wait for another process, also by polling. The other locations are
  * *inner* ones. A handler is a set of inner locations that edges connect, with the statements
  * that enter and leave them. Nothing here affects a verdict.
  */
@@ -16,7 +16,7 @@
 #include <string.h>
 
 /* The marks of a location. */
-enum { ON_CYCLE = 1, RESTS = 2, IS_INTERRUPTIBLE = 4, POLLS = 8 };
+enum { ON_CYCLE = 1, RESTS = 2, IS_INTERRUPTIBLE = 4, POLLS = 8, SEARCHES = 16 };
 
 static uint64_t first_of(const void *graph, uint64_t location) {
   return ((const struct edge_index *)graph)->first[location];
@@ -146,15 +146,14 @@ static bool chooses(const struct edge_index *g, const uint64_t *part, uint32_t l
 }
 
 /* An inner loop with a choice *searches*. An atomic sequence stores no states, and so would try
- * every path through it. */
+ * every path through it. Its handler is left out. */
 static bool mark_searching(struct edge_index *g) {
   const uint32_t n = g->process->n_locations;
   uint64_t *part = find_components(g, inner_to_of);
   if (part == NULL)
     return false;
   for (uint32_t i = 0; i < n; i++)
-    for (uint32_t k = chooses(g, part, i) ? 0 : n; k < n; k++)
-      g->mark[k] |= part[k] == part[i] ? RESTS | POLLS : 0;
+    g->mark[i] |= chooses(g, part, i) ? SEARCHES : 0;
   budget_free(g->budget, BUDGET_OTHER, part, n * sizeof *part);
   return true;
 }
@@ -211,6 +210,9 @@ static void join_locations(const struct edge_index *g, struct ts_handler *at) {
   }
   for (uint32_t i = 0; i < p->n_locations; i++)
     at[i].root = root_of(at, i);
+  for (uint32_t i = 0; i < p->n_locations; i++)
+    if (g->mark[i] & SEARCHES)
+      at[at[i].root].file = NULL;
   for (uint32_t i = 0; i < p->n_locations; i++)
     if (!(g->mark[i] & IS_INTERRUPTIBLE) || at[at[i].root].file == NULL)
       at[i].root = TS_NONE;

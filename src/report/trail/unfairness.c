@@ -87,6 +87,7 @@ enum remedy {
   SPLIT_VALUES,
   SPLIT_MESSAGES,
   LEAVE_ATOMIC,
+  ASSUME,
   NO_REMEDY
 };
 
@@ -95,9 +96,12 @@ static enum remedy remedy_of(const struct untaken_option *o) {
                                         [TS_CHOICE_VALUE] = SPLIT_VALUES,
                                         [TS_CHOICE_MESSAGE] = SPLIT_MESSAGES,
                                         [TS_CHOICE_ATOMIC] = LEAVE_ATOMIC,
-                                        [TS_CHOICE_OTHER] = NO_REMEDY};
+                                        [TS_CHOICE_OTHER] = ASSUME};
   const enum remedy own = o->choice == NULL ? NO_REMEDY : of_kind[o->choice->kind];
-  return o->idle != NULL && (o->is_alone || own != MARK_OPTION) ? MARK_PROCESS : own;
+  if (o->is_replaced)
+    return MAX_OF(own, ASSUME);
+  return o->idle != NULL && !o->is_value && (o->is_alone || own != MARK_OPTION) ? MARK_PROCESS
+                                                                                : own;
 }
 
 #define GUARANTEE "hint: does the real system guarantee that "
@@ -130,6 +134,11 @@ static const char *advise_on(const struct cycle *cycle, const struct untaken_opt
                         GUARANTEE "the choice at line %u is fair? If so, move it out of "
                                   "its atomic sequence, where no mark applies.",
                         o->position.line);
+  case ASSUME:
+    return arena_printf(arena,
+                        "hint: no mark can force the choice at line %u%s. If it is fair in "
+                        "reality, make that a premise of the formula.",
+                        o->position.line, o->is_replaced ? ", since its process ends" : "");
   default:
     return NULL;
   }

@@ -59,6 +59,7 @@ struct survey {
   struct pair_map taken, left; /* by the cycle: (process, statement) and (process, location) */
   struct pair_map chosen;      /* likewise: (process, choice) */
   struct pair_map moved;       /* the processes that move in the cycle */
+  struct pair_map removed;     /* and those that it removes */
   struct pair_map numbers;     /* finds candidates by (process, statement) */
   struct candidate candidate[MAX_CANDIDATES];
   uint32_t n_candidates;
@@ -106,6 +107,8 @@ static void note_taken(struct survey *s, const struct ts_mover *m) {
 
 static void note_made(struct survey *s, const struct ts_mover *m) {
   note_taken(s, m);
+  if (has_statements(s) && ts_notes(s->model->shape)->statement[m->statement].is_end)
+    add(s->arena, &s->removed, m->component, 0);
   for (const struct ts_choice *c = m->choice; c != NULL; c = c->outer)
     add(s->arena, &s->chosen, m->component, (uintptr_t)c);
 }
@@ -397,6 +400,7 @@ static struct untaken describe(const struct survey *s, uint64_t selected) {
                                      .enabled = s->candidate[i].enabled,
                                      .is_value = s->candidate[i].select.slot != 0,
                                      .idle = has(&s->moved, m->component, 0) ? NULL : m->owner,
+                                     .is_replaced = has(&s->removed, m->component, 0),
                                      .is_alone = is_only_statement(s, m),
                                      .choice = choice_of(s, m)};
     if (!is_listed(&all, &o))

@@ -5,6 +5,8 @@
 """
 
 import json
+import re
+import subprocess
 import sys
 from pathlib import Path
 
@@ -259,6 +261,19 @@ def check_refusals_of_marks(t):
             ("fair proctype P() { done = 1 } never { !done }", "a never claim"),
             ("proctype P() { if :: any (i : 0 .. 250) fair done = 1 fi }", "more than 250 conditions")):
         assert t.error("expand", t.file("m.pml", FAIR % (process, "<> done")), says=says).stdout == ""
+
+
+@large
+def check_pan_compiles_as_the_hint_says(t):
+    """Spin's verifier calls enabled() without declaring it."""
+    t.need("spin")
+    t.file("m.pml", "bool done; active fair proctype P() { done = true } ltl f { <> done }")
+    done = t.run("expand", "m.pml")
+    assert "enabled(" in done.stdout
+    flags = re.search(r"compile with ([^,]*),", done.stderr)[1].split()
+    for command in ["spin", "-a", "-o2", "-o3", t.file("plain.pml", done.stdout)], ["cc", *flags, "-o", "pan", "pan.c"]:
+        subprocess.run(command, cwd=t.folder, check=True, capture_output=True)
+    assert "errors: 0" in subprocess.run(["./pan", "-a"], cwd=t.folder, capture_output=True, text=True).stdout
 
 
 if __name__ == "__main__":

@@ -136,8 +136,7 @@ def check_a_lasso_says_who_never_moves(t):
         Ready[1] never moves, although it could in every state
         Often[2] never moves, although it could in 1 of the 2 states
       this run is unfair to Ready. Does the real system guarantee that it moves? \
-If so, write 'fair proctype Ready', or mark the options that it must take. \
---fairness weak would force every process.
+If so, write 'fair proctype Ready'. --fairness weak would force every process.
       blocked throughout (with the values after step 0)
         Blocked[0] waits at m.pml:2: go is false
 """ in done.stdout, done.stdout

@@ -294,7 +294,7 @@ def check_a_lasso_says_how_it_meets_them(t):
     assert "fair light[0]: taken in step 1" in said and "'strongly fair proctype P'" in said, said
     said = report(t, "bool done, x; active proctype P() { do :: fair x = false :: done = true od }" + FINISHES)
     assert "which changes nothing; give that a guard" in said, said
-    assert "guarantee that the option at line 1 is taken in the end? If so, begin it with ':: fair'" in said, said
+    assert "guarantee that the option at line 1 is taken in the end? If so, write ':: fair done = true'" in said, said
 
 
 def check_a_stop_is_shown(t):
@@ -313,7 +313,7 @@ active proctype P() { end: do
   :: other = !other
   :: d_step { ready -> done = true }
   od }""" + FINISHES)
-    assert "the option at line 6 is taken in the end? If so, begin it with ':: fair'" in said, said
+    assert "the option at line 6 is taken in the end? If so, write ':: fair d_step { ready -> done = true }'" in said, said
     assert "unfair to" not in said and said.index("hint:") < said.index("the stated fairness permits"), said
 
 

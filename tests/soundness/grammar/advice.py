@@ -172,8 +172,7 @@ def follow_lasso(user, advice, cycle):
     if found := re.search(r"the choice at line (\d+) is fair\? If so, move it out of its atomic", advice):
         leave_atomic(user, found[1])
         return "out of atomic", False
-    demand("excludes it" in advice, "the test cannot read this hint")
-    return None, False
+    raise Wrong("the test cannot read this hint")
 
 
 def follow_fairness_option(user, name):
@@ -185,6 +184,18 @@ def follow_fairness_option(user, name):
     return words
 
 
+def first_stop(user, cycle):
+    """The number of the step in which the run stops, or None."""
+    return cycle["stops"] and re.search(r"(\d+) .*the run stops here", user.run("trail", "m.pml", "m.trail").stdout)[1]
+
+
+def demand_unfair(user, stop):
+    """The old trail still replays, but for its stop, and is refused as unfair."""
+    said = user.run("trail", "m.pml", "m.trail").stderr
+    demand("the cycle does not satisfy the fairness" in said or f"step {stop} cannot be taken" in said,
+           f"the lasso remains: {said}")
+
+
 def test_lassos(r, new_user):
     text, formula = choice_model(r) if r.random() < 0.15 else lasso_model(r)
     has_marks = re.search(r"\b(un)?fair\b", text)
@@ -194,10 +205,10 @@ def test_lassos(r, new_user):
         return
     cycle = user.check()[1]["cycle"]
     for _ in range(MAX_HINTS):
-        if cycle is None or cycle["advice"] is None:
+        if cycle is None or cycle["advice"] is None or "no mark can force" in cycle["advice"]:  # which names no edit
             return
         advice = user.hint = cycle["advice"]
-        trail = (user.folder / "m.trail").read_text()
+        trail, stop = (user.folder / "m.trail").read_text(), first_stop(user, cycle)
         if found := re.search(r"--fairness (weak|strong) (would force|excludes)", advice):
             words = follow_fairness_option(user, found[1])
             if found[2] == "excludes":
@@ -207,8 +218,7 @@ def test_lassos(r, new_user):
             (user.folder / "m.trail").write_text(trail)
         kind, keeps_statements = follow_lasso(user, advice, cycle)
         if keeps_statements:
-            replay = user.run("trail", "m.pml", "m.trail")
-            demand("the cycle does not satisfy the fairness" in replay.stderr, f"the lasso remains: {replay.stderr}")
+            demand_unfair(user, stop)
         before, cycle = cycle, user.check()[1]["cycle"]
         demand(keeps_statements or cycle is None or (cycle["advice"], cycle.get("untaken")) != (advice, before["untaken"]),
                "the hint comes again")
@@ -295,9 +305,8 @@ def test_limits(r, new_user):
         demand(not is_puzzle, "nothing can interrupt the only process that acts")
         lines = set(re.findall(r"\d+", advice[advice.index(" at line"):]))
         for number in lines:
-            demand("for (" not in user.line(number) or "; for (" in user.line(number), "it would search atomically")
-            user.set_line(number, re.sub(r"(?<=:: )(.*?)(?=; for \(|$)", r"atomic { \1 }", user.line(number), count=1))
-            user.set_line(number, re.sub(r"(?<=fi }; )(.*)", r"atomic { \1 }", user.line(number)) + " ")
+            demand("for (" not in user.line(number), "it would search atomically")
+            user.set_line(number, re.sub(r"(?<=:: )(.*)", r"atomic { \1 }", user.line(number)))
         again = [a["text"] for a in (user.check()[1]["profile"] or {"advice": []})["advice"] if " atomic " in a["text"]]
         demand(not any(lines & set(re.findall(r"\d+", a[a.index(" at line"):])) for a in again), "it is advised again")
         user.followed.append("make atomic")

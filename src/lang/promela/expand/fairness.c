@@ -320,7 +320,7 @@ void expand_warn_of_fairness(struct expand_writer *w) {
                  "fairness is written as premises of never claims, which can be large and slow "
                  "to check");
     diag_hint(w->diag, "Spin's reductions can hide their violations: use spin -a -o2 -o3, "
-                       "compile with -DNOREDUCE, and run pan -a without -f");
+                       "compile with -DNOREDUCE -fpermissive, and run pan -a without -f");
   } else if (first.source != NULL) {
     diag_warning(w->diag, first,
                  "the marks of fairness are left out, since no formula needs them");
