@@ -440,6 +440,8 @@ void details_wrap_text(const struct details_wrap *wrap, char text[DETAILS_TEXT])
 
 const char *details_wrapped_condition(const struct ts *ts, const struct search_trail *trail,
                                       struct arena *arena) {
+  if (ts_notes(ts->shape)->explain == NULL || ts->fragments != NULL)
+    return NULL;
   struct budget *budget = arena_budget(arena);
   struct inside inside = {0};
   struct search_walk walk;

@@ -125,7 +125,7 @@ uint64_t details_count_wraps(const struct details *);
 void details_wrap_text(const struct details_wrap *, char text[DETAILS_TEXT]);
 
 /* "in step 2, a * b wraps around: …" for the first condition of a run in which that happens, or
- * NULL. It searches only DETAILS_SKIMMED statements. */
+ * NULL. It searches only DETAILS_SKIMMED statements, and does not run embedded C again. */
 const char *details_wrapped_condition(const struct ts *, const struct search_trail *,
                                       struct arena *);
 

@@ -156,7 +156,8 @@ def check_listings_of_spin(t):
 # ---- advice that can be followed; soundness/grammar/advice.py follows it on random models ----
 
 def advice(t, body, head=""):
-    text = f"bool done, x, a[2]; chan c = [2] unordered of {{ bit }};\n{head}\nactive fair proctype P() {{\n{body}\n}}\n"
+    text = f"bool done, x, a[2]; chan c = [2] unordered of {{ bit }};\n{head}\n"
+    text += f"active fair proctype P() {{\n{body}\n}}\n"
     return t.check(t.file("m.pml", text), "--ltl", "<> (done || a[1])", status=1)["cycle"]["advice"]
 
 
@@ -169,24 +170,28 @@ def check_a_hint_shows_the_line_with_its_mark(t):
             ("MARK x -> SET", "#define MARK fair\n#define SET done = true", 6, "strongly fair x -> SET"),
             ("either(done)", "inline either(s) { if :: skip :: s = true fi }", 2, "fair s = true"),
             ("EITHER(done)", "#define EITHER(v) if :: skip :: v = true fi", 2, "fair v = true"),
-            ("atomic { if :: done = true :: a[1] = true fi }", "", 5, "fair atomic { if :: done = true :: a[1] = true fi }")]:
+            ("atomic { if :: done = true :: a[1] = true fi }", "", 5,
+             "fair atomic { if :: done = true :: a[1] = true fi }")]:
         said = advice(t, f"do :: x = !x\n:: {option}\nod", head)
         assert said.endswith(f"option at line {line} is taken in the end? If so, write ':: {marked}'."), (option, said)
 
 
 def check_a_hint_says_what_helps_where_no_mark_does(t):
-    for body, says in [("do :: strongly fair select (done : 0 .. 1) od", "'if :: any (v : 0 .. 1) strongly fair done = v fi'"),
-                       ("bit v; do :: select (done : 0 .. 1) od", "(v2 : 0 .. 1) strongly fair done = v2 fi'"),
-                       ("c!1; do :: c!0; c?done od", "line 4 needs an option for each"),
-                       ("do :: atomic { x = !x; if :: skip :: done = true fi } od", "move it out of its atomic sequence"),
-                       ("do :: x = !x :: { done = true } unless { a[0] } od", "no mark can force the choice at line 4.")]:
+    for body, says in [
+            ("do :: strongly fair select (done : 0 .. 1) od", "'if :: any (v : 0 .. 1) strongly fair done = v fi'"),
+            ("bit v; do :: select (done : 0 .. 1) od", "(v2 : 0 .. 1) strongly fair done = v2 fi'"),
+            ("c!1; do :: c!0; c?done od", "line 4 needs an option for each"),
+            ("do :: atomic { x = !x; if :: skip :: done = true fi } od", "move it out of its atomic sequence"),
+            ("do :: x = !x :: { done = true } unless { a[0] } od", "no mark can force the choice at line 4.")]:
         assert says in advice(t, body), body
-    said = advice(t, "do :: atomic { _nr_pr < 2 -> run W() } od", "fair proctype W() { if :: skip :: strongly fair done = true fi }")
+    said = advice(t, "do :: atomic { _nr_pr < 2 -> run W() } od",
+                  "fair proctype W() { if :: skip :: strongly fair done = true fi }")
     assert "no mark can force the choice at line 2, since its process ends" in said, said
 
 
 def check_only_the_failing_copy_is_shown(t):
-    t.file("m.pml", "bool a[4], b[4]; active [4] proctype P() { a[_pid] = true; b[_pid] = _pid != 2; end: do :: skip od }")
+    t.file("m.pml", "bool a[4], b[4];\n"
+           "active [4] proctype P() { a[_pid] = true; b[_pid] = _pid != 2; end: do :: skip od }")
     for formula in "[] (a[i] && !b[i] -> <> (b[i] || i != 2))", "[] (a[i] -> X (b[i] || i != 2))":
         words = ["--ltl", f"forall (i : 0 .. 3) {{ {formula} }}", "--trail", "m.trail"]
         for said in t.run("check", "m.pml", *words, status=1).stdout, t.run("trail", "m.pml").stdout:
@@ -198,7 +203,8 @@ def check_the_first_violated_size_has_its_cause(t):
     t.file("m.pml", "byte x; active proctype P() { x = N; assert(x < 2) }")
     said = t.run("check", "m.pml", "--vary", "N=1..3", "--vary-all", status=1).stdout
     assert re.findall(r"where x = (\d)", said) == ["2"] and "x was last written in step 1" in said, said
-    t.file("m.pml", "chan c = [0] of { bit };\n" + "".join(f"active proctype P{i}() {{ c?{i + 2}; N }}\n" for i in range(30)))
+    stuck = "".join(f"active proctype P{i}() {{ c?{i + 2}; N }}\n" for i in range(30))
+    t.file("m.pml", "chan c = [0] of { bit };\n" + stuck)
     assert len(t.run("check", "m.pml", "--vary", "N=1", status=1).stdout.splitlines()) < 22
     assert "P29[29] waits" in t.run("check", "m.pml", "--vary", "N=1", "--details", status=1).stdout
 
@@ -207,9 +213,10 @@ def check_a_faulty_range_is_named_and_its_hint_works(t):
     head = "#define N 3\nmtype = { a, b, c }; mtype:side = { left, right }; byte x;\n"
     for use in ["do :: any (i %s) x = i od", "each (i %s) { x = i }", "x = count (j : 0 .. 1, i %s where i > j) { x }",
                 "assert(exists (i %s) { x < i })", "select (x %s)", "for (x %s) { skip }"]:
-        for wrong, says, right in [(": N", "not a count", ": 0 .. N - 1"), (": 3", "not a count", ": 0 .. 2"),
-                                   (": N << 1", "not a count", ": 0 .. (N << 1) - 1"), (": mtype", "not a range", ": c .. a"),
-                                   (": mtype:side", "not a range", ": right .. left"), (": a .. c", "backwards", ": c .. a")]:
+        for wrong, says, right in [
+                (": N", "not a count", ": 0 .. N - 1"), (": 3", "not a count", ": 0 .. 2"),
+                (": N << 1", "not a count", ": 0 .. (N << 1) - 1"), (": mtype", "not a range", ": c .. a"),
+                (": mtype:side", "not a range", ": right .. left"), (": a .. c", "backwards", ": c .. a")]:
             said = t.error("check", t.file("m.pml", f"{head}init {{ {use % wrong} }}"), says=says).stderr
             assert right[2:] in said.split("hint:")[1], said
             t.run("info", t.file("m.pml", f"{head}init {{ {use % right} }}"))
@@ -228,7 +235,8 @@ def check_an_invariant_has_no_temporal_operator(t):
 
 def check_a_comparison_with_itself_is_reported(t):
     head = "#define SAME(p, q) (p == q)\nbyte v[2]; inline same(p, q) { assert(p == q) }\n"
-    for text, warns in [("assert(v[0] == v[ 0 ])", True), ("v[0] + 1 <= v[0] + 1", True), ("assert(v[0] == v[1])", False),
+    for text, warns in [("assert(v[0] == v[ 0 ])", True), ("v[0] + 1 <= v[0] + 1", True),
+                        ("assert(v[0] == v[1])", False),
                         ("assert(forall (i : 0 .. 1) { v[i] == v[i] })", True), ("assert(1 == 1)", False),
                         ("assert(forall (i : 0 .. 1, j : 0 .. 1) { v[i] == v[j] })", False),
                         ("same(v[0], v[0]); assert(SAME(v[0], v[0]))", False)]:

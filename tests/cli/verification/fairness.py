@@ -313,7 +313,8 @@ active proctype P() { end: do
   :: other = !other
   :: d_step { ready -> done = true }
   od }""" + FINISHES)
-    assert "the option at line 6 is taken in the end? If so, write ':: fair d_step { ready -> done = true }'" in said, said
+    assert "the option at line 6 is taken in the end? " \
+        "If so, write ':: fair d_step { ready -> done = true }'" in said, said
     assert "unfair to" not in said and said.index("hint:") < said.index("the stated fairness permits"), said
 
 

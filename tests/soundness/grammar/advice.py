@@ -3,9 +3,9 @@
 
     advice.py [--cairn PROGRAM] [--count N] [--first SEED] [--jobs N] [--keep-going]
 
-Each hint that names an edit or an option is applied to the text or the command. The result must load, and the obstacle must
-be gone: the trail of a lasso no longer replays as a fair run, a process is no longer stuck, and the same advice is not
-given again. A hint that this script cannot read fails the test.
+Each hint that names an edit or an option is applied to the text or the command. The result must load, and the obstacle
+must be gone: the trail of a lasso no longer replays as a fair run, a process is no longer stuck, and the same advice is
+not given again. A hint that this script cannot read fails the test.
 """
 import json
 import os
@@ -220,15 +220,16 @@ def test_lassos(r, new_user):
         if keeps_statements:
             demand_unfair(user, stop)
         before, cycle = cycle, user.check()[1]["cycle"]
-        demand(keeps_statements or cycle is None or (cycle["advice"], cycle.get("untaken")) != (advice, before["untaken"]),
-               "the hint comes again")
+        is_same = cycle is not None and (cycle["advice"], cycle.get("untaken")) == (advice, before.get("untaken"))
+        demand(keeps_statements or not is_same, "the hint comes again")
         user.followed.append(kind)
 
 
 # ---- deadlocks and labels ----
 
 def test_deadlocks(r, new_user):
-    loop = r.choice(["do :: c?x od", "do :: c?x; x++ :: c?0 od", "do :: atomic { c?x; x++ } od", "again: c?x; goto again"])
+    loop = r.choice(["do :: c?x od", "do :: c?x; x++ :: c?0 od", "do :: atomic { c?x; x++ } od",
+                     "again: c?x; goto again"])
     start = r.choice(["", "x = 1; ", "if :: x = 1 :: x = 2 fi; "])
     server = r.choice(["%s", "%s", "{ %s }", "atomic { %s }", "if :: x >= 0 -> %s fi"]) % ("\n" + loop + "\n")
     helper = r.choice(["", "proctype helper() { c!1 }", "proctype helper(byte n) { c!n }"])
@@ -265,7 +266,8 @@ def test_labels(r, new_user):
 def handler(r):
     """On one line. Some have a loop that searches."""
     def step():
-        return r.choice(["a[_pid] = (a[_pid] + 1) % 3", "x = (x + a[_pid]) % 3", "y = x", "a[_pid] = y", "x = _pid % 3"])
+        return r.choice(["a[_pid] = (a[_pid] + 1) % 3", "x = (x + a[_pid]) % 3", "y = x", "a[_pid] = y",
+                         "x = _pid % 3"])
     steps = [step() for _ in range(r.choice([3, 4, 5]))]
     if r.random() < 0.2:
         steps[1] = f"for (i : 1 .. 30) {{ if :: {step()} :: {step()} fi }}"
@@ -286,7 +288,8 @@ def advised_options(said):
     """The options that can be typed as they stand."""
     advice = said[said.index("\nadvice "):] if "\nadvice " in said else ""
     advice = advice[:advice.find("\n", 1)] + "".join(re.findall(r"\n {12}.*", advice))
-    return [options.split() for options in re.findall(r"(?:--(?:reduce|engine|order|store|plan|cycles) [a-z-]+ ?)+", advice)]
+    found = re.findall(r"(?:--(?:reduce|engine|order|store|plan|cycles) [a-z-]+ ?)+", advice)
+    return [options.split() for options in found]
 
 
 def test_limits(r, new_user):

@@ -7,7 +7,6 @@
 #include "lang/promela/flow/flow.h"
 
 #include "lang/promela/parse/remark.h"
-#include "ts/fairness.h"
 
 #include <assert.h>
 #include <string.h>

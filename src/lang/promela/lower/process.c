@@ -7,7 +7,6 @@
  */
 #include "lang/promela/lower/lower.h"
 #include "lang/promela/parse/remark.h"
-#include "ts/fairness.h"
 
 #include <assert.h>
 

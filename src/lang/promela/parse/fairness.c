@@ -6,8 +6,6 @@
  */
 #include "lang/promela/parse/parser.h"
 
-#include "ts/fairness.h"
-
 static bool at_word_of_mark(const struct promela_parser *p) {
   return promela_at_word(p, "fair") || promela_at_word(p, "strongly") ||
          promela_at_word(p, "unfair");
