@@ -70,7 +70,7 @@ init { if
   :: mode = 2; do :: x++ :: y = y * 31 + x od
   :: mode = 3; do :: y = 1 - y od fi }
 ltl lasso { [] (mode == 3 -> <> (x == 1)) }
-ltl endless { [] (mode != 1) -> [] (x != -1 || y != 7) }`);
+ltl endless { ([] (mode != 1)) -> [] (x != -1 || y != 7) }`);
   await page.getByRole("button", { name: "Check" }).click();
   await sees(page, "#progress", "2/3 decided");
   await page.getByRole("button", { name: "Stop" }).click();
