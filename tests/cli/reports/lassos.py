@@ -150,7 +150,7 @@ If so, write 'fair proctype Ready'. --fairness weak would force every process.
     done = t.run("check", "m.pml", "--claim", "served", "--fairness", "strong", status=1)
     assert "Often[2] waits at m.pml:4" in done.stdout and "unfair" not in done.stdout, done.stdout
     done = t.run("check", semaphore(t), "--claim", "nostarve", "--fairness", "weak", "--force", status=1)
-    assert "write 'strongly fair proctype" in done.stdout, done.stdout
+    assert "strongly unfair: --fairness strong excludes it" in done.stdout, done.stdout
 
 
 @large

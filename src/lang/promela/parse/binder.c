@@ -90,19 +90,30 @@ struct range {
   bool is_fixed; /* it has written ends, which are the same wherever this text is read */
 };
 
+/* The set that the tokens after `mtype` name, or NULL. */
+static const struct promela_mtype *find_mtype(struct promela_parser *p) {
+  const bool has_name = promela_take(p, PROMELA_T_COLON);
+  for (uint32_t i = 0; i < p->model->mtypes.n; i++) {
+    const struct promela_mtype *set = p->model->mtypes.at[i];
+    if (set->name == NULL ? !has_name : has_name && promela_at_word(p, set->name))
+      return set;
+  }
+  return NULL;
+}
+
 bool promela_refuse_type_as_range(struct promela_parser *p) {
   if (p->token.kind < PROMELA_T_TYPE_BIT)
     return false;
-  struct promela_type type = {.base = PROMELA_MTYPE};
   const bool is_mtype = promela_at(p, PROMELA_T_TYPE_MTYPE);
   const bool is_bit = promela_at(p, PROMELA_T_TYPE_BIT) || promela_at(p, PROMELA_T_TYPE_BOOL);
   if (!promela_error(p, p->token.position, "a type is not a range"))
     return true;
   promela_advance(p);
   const char *end[2] = {is_bit ? "0" : "first", is_bit ? "1" : "last"};
-  const uint32_t n = is_mtype && promela_parse_subtype(p, &type) ? type.mtype->symbols.n : 0;
+  const struct promela_mtype *set = is_mtype ? find_mtype(p) : NULL;
+  const uint32_t n = set == NULL ? 0 : set->symbols.n;
   for (uint32_t i = 0; i < n; i++) {
-    const struct promela_symbol *s = type.mtype->symbols.at[i];
+    const struct promela_symbol *s = set->symbols.at[i];
     end[0] = s->value == 1 ? s->name : end[0];
     end[1] = s->value == (int32_t)n ? s->name : end[1];
   }
@@ -110,9 +121,11 @@ bool promela_refuse_type_as_range(struct promela_parser *p) {
   return true;
 }
 
+/* In `1 - 2`, the minus sign rather stands for the dots. */
 bool promela_expect_dots(struct promela_parser *p, const struct promela_expr *first) {
-  if (!promela_at(p, PROMELA_T_RPAREN) && !promela_at(p, PROMELA_T_COMMA) &&
-      !promela_at_word(p, "where"))
+  const bool ends = promela_at(p, PROMELA_T_RPAREN) || promela_at(p, PROMELA_T_COMMA) ||
+                    promela_at_word(p, "where");
+  if (!ends || first->kind == PROMELA_SUB)
     return promela_expect(p, PROMELA_T_DOTS, "between the ends of the range");
   const char *text = source_squeeze(p->arena, first->span, 40);
   const bool is_bare = ir_arity(promela_operator(first)) == 2 && !first->parenthesised;
