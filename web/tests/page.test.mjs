@@ -60,7 +60,7 @@ scene("the tutorial, from a typing mistake to a fair lasso", async page => {
   await page.locator("#formula").fill("[] (user[0]@waits -> <> user[0]@works)");
   await page.getByLabel("Fairness").selectOption("weak");
   await checks(page, /a cycle of 6, under weak fairness$/);
-  await sees(frameOf(page), "#cycle", "write 'strongly fair proctype user'");
+  await sees(frameOf(page), "#cycle", "--fairness strong excludes it");
   await picture(page, "lasso");
   const typed = spawnSync("sh", ["-c", await page.locator(".command code").textContent()],
     { cwd: folder, encoding: "utf8", env: { ...process.env, PATH: `${dirname(NATIVE)}:${process.env.PATH}` } });
