@@ -20,9 +20,10 @@ import engines
 import marks_models
 
 MAX_HINTS = 5  # that are followed in a row
-MIN_SHARES = {"option": 0.15, "option behind a binder": 0.02, "process": 0.1, "--fairness": 0.05, "select": 0.01,
-              "message": 0.005, "out of atomic": 0.005, "end label": 0.02, "unstarted": 0.01, "label": 0.03,
-              "make atomic": 0.02, "option after a limit": 0.05}
+# Hints of each kind that are followed, per model: about half of what a large sample has.
+MIN_SHARES = {"option": 0.05, "option behind a binder": 0.01, "process": 0.05, "--fairness": 0.02, "select": 0.03,
+              "message": 0.03, "out of atomic": 0.03, "end label": 0.02, "unstarted": 0.015, "label": 0.05,
+              "make atomic": 0.02, "option after a limit": 0.03}
 ENVIRONMENT = dict(os.environ, CAIRN_CPUS="1", CAIRN_CLOCK="work")
 
 
