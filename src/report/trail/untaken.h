@@ -8,6 +8,7 @@
 #include "report/trail/steps.h"
 
 #include "base/arena.h"
+#include "ts/fairness.h"
 
 struct untaken_option {
   const char *process, *statement;
@@ -17,7 +18,12 @@ struct untaken_option {
   bool is_value; /* a value of a select that is a loop, so `enabled` also counts states beside
                     the cycle */
   const struct ts_owner
-      *starved; /* its process, if that has no other statement here; or NULL */
+      *idle;        /* its process, if that at most counts in a select in the cycle; or NULL */
+  bool is_alone;    /* the process has no other statement here */
+  bool is_replaced; /* it ends in the cycle, which meets all its conditions */
+  /* The innermost option that it opens, that can take a mark and that the cycle never takes.
+   * Without one, its innermost choice. May be NULL. */
+  const struct ts_choice *choice;
 };
 
 struct untaken {

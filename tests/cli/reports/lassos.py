@@ -136,8 +136,7 @@ def check_a_lasso_says_who_never_moves(t):
         Ready[1] never moves, although it could in every state
         Often[2] never moves, although it could in 1 of the 2 states
       this run is unfair to Ready. Does the real system guarantee that it moves? \
-If so, write 'fair proctype Ready', or mark the options that it must take. \
---fairness weak would force every process.
+If so, write 'fair proctype Ready'. --fairness weak would force every process.
       blocked throughout (with the values after step 0)
         Blocked[0] waits at m.pml:2: go is false
 """ in done.stdout, done.stdout
@@ -151,7 +150,7 @@ If so, write 'fair proctype Ready', or mark the options that it must take. \
     done = t.run("check", "m.pml", "--claim", "served", "--fairness", "strong", status=1)
     assert "Often[2] waits at m.pml:4" in done.stdout and "unfair" not in done.stdout, done.stdout
     done = t.run("check", semaphore(t), "--claim", "nostarve", "--fairness", "weak", "--force", status=1)
-    assert "write 'strongly fair proctype" in done.stdout, done.stdout
+    assert "strongly unfair: --fairness strong excludes it" in done.stdout, done.stdout
 
 
 @large
