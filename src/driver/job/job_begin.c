@@ -397,6 +397,7 @@ struct attempt *job_begin_copy(struct job *job, struct job_request request,
     a->result.stats.deadlocks = 0; /* a product has none */
   if (from->riders.exchanged != 0 || from->joint != NULL)
     a->system.symmetry = from->system.symmetry; /* which the counts are about */
+  a->only_proves = from->only_proves;
   a->observers.survey.max = from->observers.survey.max;
   a->search.order = from->search.order;
   a->search.limit = from->search.limit;

@@ -25,8 +25,8 @@ enum {
    * properties do not take that long each, */
   LARGE_PART = 8,
   LARGE_STATES = 1000, /* and each gets this many states more, for its trivial errors */
-  EARLY_PART = 5,      /* of a first search, before the reduced one is tried */
-  TRIAL_PART = 4,      /* of the states so far, for that trial */
+  EARLY_PART = 4,      /* of a first search, before the reduced one is tried */
+  TRIAL_PART = 5,      /* of the states so far, for that trial */
   ACTION_COST = 40000, /* of compiling the reduced model, for each action */
   /* It ends sooner if it takes more steps within atomic sequences than this, and this many for
    * each state. Their paths then mostly coincide, and the main search joins them. */
@@ -39,14 +39,16 @@ enum {
 
 /* ---- the first search ---- */
 
-/* True if a first search has been cut short, unless that for safety has shown that only the
- * product with a claim is large. */
+/* True if a whole first search has been cut short, unless that for safety has shown that only
+ * the product with a claim is large. */
 static bool is_known_large(const struct job_tasks *tasks) {
   bool is_large = false;
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
     const struct job_task *task = &tasks->at[i];
+    if (task->is_done && task->attempt->only_proves)
+      continue;
     if (tasks->plan->task[i].claim == TS_NONE && task->is_done &&
-        task->attempt->outcome.verdict == OUTCOME_VERIFIED && !task->attempt->only_proves)
+        task->attempt->outcome.verdict == OUTCOME_VERIFIED)
       return false;
     is_large |= task->effort.first > 0;
   }
@@ -194,13 +196,16 @@ static bool may_try_reduced(const struct scheduler *sched, uint32_t task) {
          !is_known_large(sched->tasks);
 }
 
-/* There is no trial if compiling for it takes longer than the rest of the plain search. The
- * symbolic engine works meanwhile, but its answers wait for the end of that search. */
+/* There is no trial if compiling for it takes longer than the rest of the plain search. Once
+ * one has succeeded, those of the other tasks follow their glances. The symbolic engine works
+ * meanwhile, but its answers wait for the end of the plain search. */
 static void try_reduced(struct scheduler *sched, uint32_t task) {
   struct job_tasks *tasks = sched->tasks;
-  const uint64_t states = sched->plan->config->plan.first_states / EARLY_PART;
+  const uint64_t early = sched->plan->config->plan.first_states / EARLY_PART;
+  const uint64_t states = sched->trial_cost > 0 ? scale_threshold(LARGE_STATES) : early;
   const struct job_spent spent = search_first(sched, task, slot_of(tasks, task), states);
   const uint64_t riders = tasks->at[task].effort.riders;
+  const uint64_t cost = MAX_OF(spent.cost, sched->trial_cost);
   const uint64_t compiling = ACTION_COST * (uint64_t)sched->plan->loaded->ts->shape->n_actions;
   const struct job_request request = {.task = task,
                                       .stage = PLAN_MAIN,
@@ -208,14 +213,13 @@ static void try_reduced(struct scheduler *sched, uint32_t task) {
                                       .only_proves = true,
                                       .is_optional = true,
                                       .seconds = seconds_of(sched)};
-  const bool is_large =
-      tasks_is_pending(tasks, task) && !spent.has_ended && spent.stored >= states;
-  if (is_large)
+  if (tasks_is_pending(tasks, task) && !spent.has_ended && spent.stored >= states &&
+      scale_threshold(compiling) < (EARLY_PART - 1) * cost) {
     sets_start_beside(sched);
-  if (is_large && scale_threshold(compiling) < (EARLY_PART - 1) * spent.cost)
-    bounded_search(
-        sched, request,
-        (struct attempt_bounds){.states = states / TRIAL_PART + 1, .cost = spent.cost});
+    bounded_search(sched, request,
+                   (struct attempt_bounds){.states = early / TRIAL_PART + 1, .cost = cost});
+    sched->trial_cost = tasks->at[task].is_done ? cost : sched->trial_cost;
+  }
   if (tasks_is_pending(tasks, task))
     record_with_riders(tasks, task, riders, (struct job_spent){.cost = spent.cost});
 }

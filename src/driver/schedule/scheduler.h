@@ -41,6 +41,7 @@ struct scheduler {
   struct beside *beside; /* the slices on other threads (beside.h), or NULL */
   struct sets_timing timing;
   bool has_glanced;     /* each task has had its shortest search (plain.c) */
+  uint64_t trial_cost;  /* the bound of a trial that has proved a task (plain.c); or 0 */
   uint64_t level_width; /* the states of a level of the leader, at its last round */
 };
 

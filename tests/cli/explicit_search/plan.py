@@ -46,9 +46,9 @@ def check_large_models_are_reduced(t):
     assert answer["plan"]["stage"] in ("reduced", "probe")
     assert answer["plan"]["reductions"] == ["por", "merge", "dead", "slice", "symmetry"]
     assert counts(answer) == counts(t.check("m.pml", "-D", "N=24", "--reduce", "auto"))
-    assert 20000 < answer["totals"]["states"] < 25000
+    assert 25000 < answer["totals"]["states"] < 30000
     text = t.run("check", "m.pml", "-D", "N=24", "--engine", "explicit").stdout
-    assert "dead, slice, symmetry) after 20,000 plain states" in text
+    assert "dead, slice, symmetry) after 25,000 plain states" in text
 
 
 @large

@@ -126,15 +126,44 @@ def check_a_cheap_model_stays_in_the_first_stage(t):
         assert answer["totals"]["searches"] == 1 and counts(answer) == counts(t.check(*words, "--plan", "none"))
 
 
+def check_the_reduced_search_is_tried_early(t):
+    """N processes have 3^N plain states, and few reduced ones. The trial comes after 781 plain states."""
+    scale(t)
+    t.file("m.pml", "byte g; active [N] proctype P() { byte x; x = 1; x = 2; end: x == 3 }\n")
+    for n, stage, most in (5, "plain", 243), (7, "reduced", 850), (20, "reduced", 850):
+        answer = t.check("m.pml", f"-DN={n}")
+        assert answer["plan"]["stage"] == stage and answer["totals"]["states"] <= most, (n, answer["totals"])
+    assert t.check("m.pml", "-DN=7", "--plan-after", "3000")["states"]["stored"] == 3 ** 7
+
+
+def check_the_trial_leaves_errors_to_the_plain_search(t):
+    scale(t)
+    model = "byte g; active [6] proctype P() { byte x; x = 1; x = 2; atomic { g++; assert(g < 3 || %s) } }\n"
+    for text in model % "false", model % "true" + "ltl low { [] (g < 3) }":
+        answer = t.check(t.file("m.pml", text), "--force", status=1)
+        plain = t.check("m.pml", "--plan", "none", "--force", status=1)
+        assert 781 < answer["states"]["stored"] == plain["states"]["stored"], answer["states"]
+        assert answer["plan"]["stage"] == "plain" and answer["error"] == plain["error"]
+
+
+@large
+def check_the_symbolic_engine_leaves_a_long_counter_to_a_faster_search(t):
+    """Each value of n has 343 states, and costs the engine a copy of all earlier ones."""
+    t.file("m.pml", """short n; byte a[3]; active [3] proctype P() { do :: a[_pid] = (a[_pid] + 1) % 7 od }
+        active proctype T() { end: do :: d_step { n < 12000 && a[n % 3] < 5 -> n++ } od }""")
+    _, answer = t.timed(12, "m.pml")
+    assert 343 * 500 < answer["plan"]["symbolic_states"] < 343 * 1500, answer["plan"]
+
+
 def check_a_large_model_has_one_first_stage(t):
-    """Reduction leaves a few states, so the first searches are nearly all of the work."""
+    """Reduction leaves a few states, so the first searches are nearly all of the work. The longest ends at the trial."""
     scale(t)
     claims = "".join(f"ltl p{i} {{ [] <> (g < {i + 1}) }}\n" for i in range(8))
     t.file("m.pml", "byte g; active [20] proctype P() { byte x; x = 1; end: x == 2 }\n" + claims +
            "ltl no { <> (g == 1) }")
     answer = t.check("m.pml", "--engine", "explicit", status=1)
     assert [c["verdict"] for c in answer["claims"]] == ["verified"] * 9 + ["violated"]
-    assert answer["claims"][-1]["stage"] == "plain" and 3125 < answer["totals"]["states"] < 4200
+    assert answer["claims"][-1]["stage"] == "plain" and 781 < answer["totals"]["states"] < 1850
 
 
 def check_large_products_leave_a_small_model_its_first_stages(t):
@@ -203,8 +232,8 @@ def check_suspended_searches_give_their_memory_back(t):
         words = ["m.pml", "-DN=1999", "--threads", threads, "--plan", "auto", "--store", "full"]
         ample, tight = t.check(*words, "--memory", "2G"), t.check(*words, "--memory", "100M")
         assert ample["verdict"] == "verified" and counts(tight) == counts(ample)
-        # The first search, the main one, three long probes and the short ones.
-        assert ample["totals"]["searches"] == 6 < tight["totals"]["searches"]
+        # The first search, the trial, the main one, three long probes and the short ones.
+        assert ample["totals"]["searches"] == 7 < tight["totals"]["searches"]
         assert threads == "2" or tight["memory"]["open"] == ample["memory"]["open"]
         assert totals(tight) == totals(t.check(*words, "--memory", "100M"))
 

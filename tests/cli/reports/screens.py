@@ -164,7 +164,8 @@ def check_each_property_has_one_line(t):
                        (["philosophers.pnml", "--property", "live"], "live"),
                        (["lock.pml", "-DFIXED", "--ltl", "[] (inside == 7 -> busy)", "--fail-vacuous"],
                         "--fail-vacuous"),
-                       (["commit.pml", "-DDEAF", "-DN=4", "--fail-fast"], "not searched")]:
+                       (["commit.pml", "-DDEAF", "-DN=4", "--fail-fast"], "no error so far"),
+                       (["commit.pml", "-DDEAF", "-DN=4", "--fail-fast", "--invariant", "false"], "not searched")]:
         lines = screen(t, *words)
         table = lines[lines.index("") + 1:next(i for i, line in enumerate(lines) if line.startswith("statistics"))]
         rows = [line for line in table if not line.startswith("not checked")]

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Several properties in one command: turns, early reports, trails, the table, totals and JUnit."""
 
+import json
 import re
 import signal
 import sys
@@ -10,6 +11,9 @@ from harness import DIVIDES, ROUND, large, main
 
 # The safety search cannot finish, and the product keeps n from being abstracted.
 HUGE = "int n;\ninit { do :: n = (n * (n > 0) + 1) % 2000000000 od }\n"
+# Only the last formula can be decided: the run can stay for ever where n has this value.
+RESTS = HUGE.replace("do ::", "do :: n == %d ::").replace("% 2000", "%% 2000") + \
+    "ltl far { [] <> (n >= 0) }\nltl near { [] <> (n < 0) }\n"
 SMALL = """byte x;
 active proctype P() { do :: x < 3 -> x++ :: x == 3 -> x = 0 od }
 ltl small { [] (x < 4) }
@@ -40,6 +44,45 @@ def check_a_violation_is_reported_while_another_search_goes_on(t):
         process.send_signal(signal.SIGCONT)
         assert process.wait(timeout=120) == 1
         (t.folder / "m.trail").unlink()
+
+
+def check_each_property_has_a_short_search_before_any_long_one(t):
+    t.file("m.pml", RESTS % 5)
+    for plan in "auto", "none":
+        answer = t.check("m.pml", "--plan", plan, "--fail-fast", "--time", "1", status=1)
+        assert verdicts(answer)[-1] == "violated" and answer["totals"]["states"] < 2500, answer["totals"]
+
+
+def check_a_slow_formula_leaves_the_others_their_time(t):
+    """The work clock does not see how slow a formula is, but a first search outlasts its share all the same."""
+    t.file("m.pml", RESTS % 1500)
+    _, answer = t.timed(0.09, "m.pml", status=1)
+    assert verdicts(answer) == ["inconclusive", "inconclusive", "violated"], answer["claims"]
+
+
+def check_counterexamples_are_shortened_after_the_verdicts(t):
+    """The first lasso of each formula wanders through the grid."""
+    formulas = "".join(f"ltl f{i} {{ [] (x == {i} -> <> done) }}\n" for i in range(2, 6))
+    t.file("m.pml", "byte x, y; bool done; active proctype P() {\n"
+           "do :: y = (y + 1) % 60 :: x = (x + 1) % 30 :: y == 1 -> y = 0 od }\n" + formulas)
+    done = t.run("check", "m.pml", "--json", "m.json", status=1)
+    answer = json.loads((t.folder / "m.json").read_text())
+    for claim in answer["claims"][1:]:
+        alone = t.check("m.pml", "--claim", claim["name"], "--trail", "alone.trail", "--force", status=1)
+        assert claim["length"] == alone["error"]["length"] < 10, (claim, done.stderr)
+        shown = json.loads(t.run("trail", "m.pml", claim["trail"], "--json", "-").stdout)
+        assert shown["error"]["length"] == claim["length"]
+    assert "shortening" in answer["cpu"]["seconds"] and len([f for f in t.files() if f.startswith("m.")]) == 6
+
+
+def check_many_counterexamples_share_the_effort(t):
+    """No lasso can be shortened, and each attempt explores a large model."""
+    def seconds(n):
+        formulas = "".join(f"ltl f{i} {{ [] (a[0] == {i} -> <> (a[1] > 30)) }}\n" for i in range(n))
+        t.file("m.pml", "byte a[4]; active [4] proctype P() { end: do :: a[_pid] < 24 -> a[_pid]++ od }\n" + formulas)
+        answer = t.check("m.pml", "--engine", "explicit", status=1)
+        return answer["totals"]["seconds"]
+    assert seconds(20) < 5 * seconds(2)
 
 
 @large
