@@ -102,16 +102,6 @@ static void record_first(struct job_tasks *tasks, uint32_t task, struct job_spen
             spent.stored < tasks->plan->config->plan.first_states ? spent.stored : 0);
 }
 
-/* The first search of a rider that was not refuted would have been the same. */
-static void record_with_riders(struct job_tasks *tasks, uint32_t task, uint64_t riders,
-                               struct job_spent spent) {
-  record_first(tasks, task, spent);
-  riders = tasks->at[task].is_done ? 0 : sharing_remaining(tasks, task, riders);
-  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
-    if (riders >> i & 1)
-      record_first(tasks, sharing_task(tasks, task, i), spent);
-}
-
 /* An equal share of the time that is left; 0: all of it. */
 static double seconds_of(const struct scheduler *sched) {
   if (sched->stop->deadline == 0 || stop_is_due(sched->stop) ||
@@ -140,7 +130,14 @@ static struct job_spent search_first(struct scheduler *sched, uint32_t task,
   struct job_spent spent = bounded_search(sched, request, bounds);
   spent.work += work;
   spent.cost += cost;
-  record_with_riders(sched->tasks, task, effort->riders, spent);
+  record_first(sched->tasks, task, spent);
+  /* The first search of a rider that was not refuted would have been the same. */
+  const uint64_t riders = sched->tasks->at[task].is_done
+                              ? 0
+                              : sharing_remaining(sched->tasks, task, effort->riders);
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    if (riders >> i & 1)
+      record_first(sched->tasks, sharing_task(sched->tasks, task, i), spent);
   return spent;
 }
 
@@ -174,6 +171,12 @@ static struct attempt *const *slot_of(const struct job_tasks *tasks, uint32_t ta
              : NULL;
 }
 
+/* After an instalment: the task needs the rest of its first search, unless it is answered. */
+static void resume_first(struct job_tasks *tasks, uint32_t task) {
+  if (tasks_is_pending(tasks, task))
+    TASKS_SET(tasks, task, first, 0);
+}
+
 static void glance_at_all(struct scheduler *sched) {
   const uint64_t states = scale_threshold(LARGE_STATES);
   struct job_tasks *tasks = sched->tasks;
@@ -184,7 +187,7 @@ static void glance_at_all(struct scheduler *sched) {
     if (needs_first(tasks, i))
       search_first(sched, i, slot_of(tasks, i), states);
   for (uint32_t i = 0; i < sched->plan->n_tasks; i++)
-    TASKS_SET(tasks, i, first, 0);
+    resume_first(tasks, i);
 }
 
 /* --plan-after asks for the plain search up to its limit. */
@@ -220,8 +223,10 @@ static void try_reduced(struct scheduler *sched, uint32_t task) {
                    (struct attempt_bounds){.states = early / TRIAL_PART + 1, .cost = cost});
     sched->trial_cost = tasks->at[task].is_done ? cost : sched->trial_cost;
   }
-  if (tasks_is_pending(tasks, task))
-    record_with_riders(tasks, task, riders, (struct job_spent){.cost = spent.cost});
+  resume_first(tasks, task);
+  for (uint32_t i = 0; i < SEARCH_MAX_OBSERVED; i++)
+    if (riders >> i & 1)
+      resume_first(tasks, sharing_task(tasks, task, i));
 }
 
 /* ---- the activity ---- */
