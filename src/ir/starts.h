@@ -54,6 +54,7 @@ bool ir_starts_reach_locals(const struct ir_model *);
 /* Rewrites each compound condition of a setup that alone decides whether its run goes on, so
  * that every operand is a step. The paths through a conjunction of disjunctions would multiply.
  * So would those through an atomic sequence, which is dissolved, since nothing can interleave.
+ * A wide select also counts in strides, since each round of its loop costs a pass over the set.
  */
 void ir_split_filters(struct ir_model *setup);
 /* The cell of an element of a global, or TS_NONE if its declared value holds. */

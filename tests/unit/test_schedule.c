@@ -75,6 +75,7 @@ STUB(uint64_t sharing_choose(const struct job_tasks *j, uint32_t task, enum plan
 STUB(bool restart_wants_threads(const struct job_tasks *j, const struct search_stats *s,
                                 uint64_t w),
      false)
+STUB(uint64_t job_shorten_postponed(struct job *j, uint64_t cost), 0)
 STUB(void restart_clear_memory(struct job *j), )
 STUB(void reporter_announce(struct reporter *j), )
 STUB(void tasks_discard_all(struct job_tasks *j), )

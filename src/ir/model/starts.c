@@ -1,6 +1,7 @@
 /* starts.c - the cells of the table of initial states, and the conditions of a setup. See
  * starts.h. */
 #include "ir/ir.h"
+#include "ir/model/atomic.h"
 
 #include <string.h>
 
@@ -37,7 +38,7 @@ bool ir_starts_reach_locals(const struct ir_model *m) {
 
 /* ---- conditions as control flow ---- */
 
-enum { MAX_LOCATIONS = 1 << 14 };
+enum { MAX_LOCATIONS = 1 << 14, STRIDE = 128 };
 
 struct splitter {
   struct arena *arena;
@@ -84,6 +85,49 @@ static void split(struct splitter *s, struct ir_expr *e, uint32_t from, uint32_t
   }
 }
 
+static struct ir_expr *with_constant(struct arena *arena, const struct ir_expr *e,
+                                     int32_t value) {
+  struct ir_expr *copy = ARENA_ARRAY(arena, 2, struct ir_expr);
+  copy[0] = *e;
+  copy[0].b = &copy[1];
+  copy[1] = (struct ir_expr){.kind = IR_CONST, .value = value, .span = e->span};
+  return copy;
+}
+
+/* True if the edges are `v < C` and `v = v + 1`, for a constant that v can hold. */
+static bool counts_up(const struct ir_edge *test, const struct ir_edge *step) {
+  const struct ir_expr *v = test->guard->a, *bound = test->guard->b;
+  if (v->kind != IR_VARIABLE || bound->kind != IR_CONST || test->n_effects != 0 ||
+      step->n_effects != 1 || step->effect->kind != IR_ASSIGN)
+    return false;
+  const struct ir_expr *target = step->effect->target, *sum = step->effect->value;
+  const struct ir_type *type = v->variable->type;
+  return target->kind == IR_VARIABLE && target->variable == v->variable &&
+         sum->kind == IR_ADD && sum->a->kind == IR_VARIABLE &&
+         sum->a->variable == v->variable && sum->b->kind == IR_CONST && sum->b->value == 1 &&
+         ir_truncate(bound->value, type->bits, type->is_signed) == bound->value;
+}
+
+/* Gives each long loop of a select an edge that does STRIDE rounds at once. */
+static void add_strides(struct splitter *s, const struct ir_process *p, const uint32_t *first) {
+  const struct ir_edge **edge = ir_edges_in_order(s->arena, p);
+  for (uint32_t i = 0; i < p->n_locations; i++) {
+    const uint32_t k = atomic_select_test(edge, first, i);
+    const struct ir_edge *test = k == TS_NONE ? NULL : edge[k];
+    if (test == NULL || (p->location[i].flags & IR_IN_DSTEP) ||
+        !counts_up(test, edge[first[test->to]]) || test->guard->b->value < 4 * STRIDE)
+      continue;
+    struct ir_edge *stride = ARENA_PUSH(s->arena, &s->edges);
+    struct ir_effect *effect = ARENA_NEW(s->arena, struct ir_effect);
+    *stride = *edge[first[test->to]];
+    *effect = *stride->effect;
+    effect->value = with_constant(s->arena, effect->value, STRIDE);
+    stride->guard = with_constant(s->arena, test->guard, test->guard->b->value - STRIDE + 1);
+    stride->effect = effect;
+    stride->from = i;
+  }
+}
+
 void ir_split_filters(struct ir_model *setup) {
   struct ir_process *p = setup->active[0];
   struct splitter s = {.arena = setup->arena};
@@ -100,6 +144,7 @@ void ir_split_filters(struct ir_model *setup) {
     else
       *ARENA_PUSH(s.arena, &s.edges) = *e;
   }
+  add_strides(&s, p, first);
   for (struct ir_edge *e = s.edges.at; e < s.edges.at + s.edges.n; e++)
     if (!(s.locations.at[e->to].flags & IR_IN_DSTEP))
       e->flags &= ~(unsigned)IR_KEEPS_CONTROL;

@@ -167,6 +167,15 @@ def check_an_atomic_sequence_does_not_prevent_a_set(t):
         assert t.check("m.pml")["states"]["initial"] == str(n)
 
 
+def check_a_wide_select_gives_a_set_with_each_of_its_values(t):
+    """The first has too many outcomes to list. The second ends at a multiple of the stride."""
+    for low, high, more in (-5, 17000, 100), (0, 1024, 9), (700, 701, 5000):
+        t.file("m.pml", f"short x, y; initially {{ select (x : {low} .. {high}); select (y : 1 .. {more}); x % 7 != 3 }}\n"
+               f"active proctype P() {{ assert(x >= {low} && x <= {high}) }}\n")
+        values = [x for x in range(low, high + 1) if x < 0 or x % 7 != 3]
+        assert t.check("m.pml", "--engine", "symbolic")["states"]["initial"] == str(len(values) * more)
+
+
 def check_a_set_of_initial_states_may_read_channels(t):
     t.file("m.pml", f"""bool b[22]; byte x, y, z, a[2]; chan c = [2] of {{ byte }}; chan u = [2] of {{ byte }};
         initially {{ {FLAGS}; if :: nfull(c) -> c -> z fi; select (z : 0 .. 3) }} active proctype P() {{ skip }}""")
