@@ -76,6 +76,7 @@ STUB(bool restart_wants_threads(const struct job_tasks *j, const struct search_s
                                 uint64_t w),
      false)
 STUB(uint64_t job_shorten_postponed(struct job *j, uint64_t cost), 0)
+STUB(uint32_t tasks_count_postponed(const struct job_tasks *j), 0)
 STUB(void restart_clear_memory(struct job *j), )
 STUB(void reporter_announce(struct reporter *j), )
 STUB(void tasks_discard_all(struct job_tasks *j), )

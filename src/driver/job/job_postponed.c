@@ -43,11 +43,9 @@ static void shorten(struct job *job, const struct attempt *kept, uint32_t sharer
 
 uint64_t job_shorten_postponed(struct job *job, uint64_t cost) {
   const struct job_tasks *tasks = &job->tasks;
-  uint32_t n = 0;
+  const uint32_t n = tasks_count_postponed(tasks);
   uint64_t spent = 0;
   double end = 0;
-  for (uint32_t i = 0; i < job->plan->n_tasks; i++)
-    n += tasks->at[i].is_done && tasks->at[i].attempt->postponed.found.trail.n_events > 0;
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
     const struct attempt *a = tasks->at[i].attempt;
     if (!tasks->at[i].is_done || a->postponed.found.trail.n_events == 0 || !attempt_has_run(a))

@@ -225,6 +225,14 @@ void tasks_doubt(struct job_tasks *tasks, uint32_t task, const char *why) {
   outcome_judge(&kept(tasks, task)->outcome);
 }
 
+uint32_t tasks_count_postponed(const struct job_tasks *tasks) {
+  uint32_t n = 0;
+  for (uint32_t i = 0; i < tasks->plan->n_tasks; i++)
+    if (tasks->at[i].is_done && tasks->at[i].attempt->postponed.found.trail.n_events > 0)
+      n++;
+  return n;
+}
+
 void tasks_end_postponement(struct job_tasks *tasks, uint32_t task) {
   kept(tasks, task)->postponed.found.trail.n_events = 0;
 }

@@ -162,6 +162,8 @@ void tasks_book(struct job_tasks *, uint32_t task, enum job_account, uint64_t ea
 
 /* Makes the result of the task's attempt inconclusive. */
 void tasks_doubt(struct job_tasks *, uint32_t task, const char *why);
+/* The done tasks whose counterexamples wait to be shortened. */
+uint32_t tasks_count_postponed(const struct job_tasks *);
 /* Notes that the counterexample of a done task is not to be shortened again. */
 void tasks_end_postponement(struct job_tasks *, uint32_t task);
 /* Removes the error from the result of a done task, for one that only answers a query. */

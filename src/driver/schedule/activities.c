@@ -6,8 +6,7 @@
 
 enum { FROM_START = ACTIVITY_BEFORE | ACTIVITY_ROUND };
 
-/* For an activity that works for the whole job. */
-static uint32_t all_shares(const struct activity_slice *s) {
+static uint32_t vacuity_shares(const struct activity_slice *s) {
   return s->task == 0 ? activity_all_shares(s->tasks) : 0;
 }
 
@@ -16,13 +15,18 @@ static uint64_t run_vacuity(const struct activity_slice *s) {
   return ACTIVITY_ENDED;
 }
 
-static const struct activity activity_vacuity = {.shares = all_shares, .run = run_vacuity};
+static const struct activity activity_vacuity = {.shares = vacuity_shares, .run = run_vacuity};
 
 static uint64_t run_shortening(const struct activity_slice *s) {
   return job_shorten_postponed(s->sched->job, s->cost);
 }
 
-static const struct activity activity_shortening = {.shares = all_shares,
+static uint32_t shortening_shares(const struct activity_slice *s) {
+  return s->task == 0 && tasks_count_postponed(s->tasks) > 0 ? activity_all_shares(s->tasks)
+                                                             : 0;
+}
+
+static const struct activity activity_shortening = {.shares = shortening_shares,
                                                     .run = run_shortening};
 
 const struct activity_row activities[] = {

@@ -43,7 +43,7 @@ void schedule_finish(struct scheduler *sched) {
   assert(sched->tasks->active == NULL && sched->beside == NULL);
   tasks_discard_all(sched->tasks);
   cores_finish(sched);
-  cpu_charge(&sched->cpu, JOB_SHORTENING);
+  cpu_charge(&sched->cpu, tasks_count_postponed(sched->tasks) > 0 ? JOB_SHORTENING : JOB_OTHER);
   job_shorten_postponed(sched->job, UINT64_MAX);
   cpu_charge(&sched->cpu, JOB_OTHER);
   assert(sched->sets->engine == NULL);

@@ -7,7 +7,6 @@
  */
 #include "driver/config/scale.h"
 #include "driver/schedule/activity.h"
-#include "driver/schedule/cores.h"
 #include "driver/schedule/cpu.h"
 #include "driver/symbolic/session.h"
 
@@ -290,9 +289,10 @@ void sets_start_beside(struct scheduler *sched) {
       sets_is_forced("first") || !starts_early(sched->tasks, 0))
     return;
   begin(sched);
-  if (is_under_way(sched->sets))
-    go_on_beside(sched);
-  cores_assign(sched);
+  if (!is_under_way(sched->sets))
+    return;
+  symbolic_set_cores(sched->sets->engine, sched->plan->threads.n / 2);
+  go_on_beside(sched);
 }
 
 static bool is_short_of_memory(const struct plan *plan) {
