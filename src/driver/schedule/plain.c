@@ -130,6 +130,7 @@ static struct job_spent search_first(struct scheduler *sched, uint32_t task,
   struct job_spent spent = bounded_search(sched, request, bounds);
   spent.work += work;
   spent.cost += cost;
+  spent.stored = MIN_OF(spent.stored, most);
   record_first(sched->tasks, task, spent);
   /* The first search of a rider that was not refuted would have been the same. */
   const uint64_t riders = sched->tasks->at[task].is_done
