@@ -290,16 +290,15 @@ struct search_options {
   const bool *hiding;      /* by fault: it counts in stats.hiding_errors; or NULL */
   uint64_t max_errors;     /* with keep_going: stop after that many; 0: no limit */
   struct search_trail_options trails;
-  bool parents;  /* bfs: keep what counterexamples need (1.3 bytes per state) */
-  bool as_found; /* no counterexample is shortened */
-  bool shortens; /* also shorten a counterexample without a cycle */
-  uint32_t
-      short_enough; /* a trail without a cycle is only sliced, if that leaves so few events */
-  uint32_t shares_shortening; /* with so many other counterexamples, it divides that effort */
-  struct disk disk;           /* it may lack a folder; its cap is only for the store `sorted` */
-  uint64_t earlier_cost; /* the cost of earlier searches, which earns shortening more time */
-  uint64_t seed;         /* seeds the hash function and the order of siblings */
-  struct curve *growth;  /* records the store's growth, for an estimate; or NULL */
+  bool parents;          /* bfs: keep what counterexamples need (1.3 bytes per state) */
+  bool as_found;         /* no counterexample is shortened */
+  bool shortens;         /* also shorten a counterexample without a cycle */
+  uint32_t short_enough; /* a path that slicing cuts to so few events is shortened no further */
+  uint32_t effort_divisor; /* divides the effort for shortening; 0 stands for 1 */
+  struct disk disk;        /* it may lack a folder; its cap is only for the store `sorted` */
+  uint64_t earlier_cost;   /* the cost of earlier searches, which earns shortening more time */
+  uint64_t seed;           /* seeds the hash function and the order of siblings */
+  struct curve *growth;    /* records the store's growth, for an estimate; or NULL */
   struct profile
       *profile; /* gets a sample of the new states (ts/describe/profile.h); or NULL */
   const struct ts *profiled; /* the model that the profile may run during the search, or NULL */

@@ -19,7 +19,7 @@
 
 enum attempt_role {
   ATTEMPT_ANSWER,   /* it does not search, but holds a result that was found in another way */
-  ATTEMPT_RESTORED, /* it holds that of an earlier search, as when read from a checkpoint */
+  ATTEMPT_RESTORED, /* it holds a result from a checkpoint, or a copy of a kept one */
   ATTEMPT_LEADING,  /* it shows its progress and writes checkpoints; others run in its pauses */
   ATTEMPT_NESTED,   /* it begins and ends in the leader's pauses, and may run beside it */
   ATTEMPT_ASIDE,    /* it searches a model that is derived from the job's, and has no task */
@@ -34,11 +34,12 @@ struct attempt_descent { /* a probe when its cost last doubled (schedule/probes.
 };
 
 struct attempt_postponed {   /* the shortening of its counterexample (job/job_postponed.c) */
-  bool is_wanted;            /* the search does not shorten it */
-  struct search_error found; /* as it was found; the trail has no events once it is shortened */
+  bool is_wanted;            /* other tasks are open, so the search does none of it */
+  bool is_waiting;           /* some of it is left */
+  bool has_tried_sets;       /* the symbolic engine has had its turn */
+  struct search_error found; /* a copy of the error from before the replay */
   size_t trail_bytes;
   double replay_seconds;
-  bool has_tried_sets;
 };
 
 struct attempt {

@@ -118,7 +118,7 @@ bool continuation_adopt(const struct attempt *a, struct search_result *r, bool s
                                          .ignores_assertions = a->search.ignores_assertions,
                                          .keep_going = a->search.keep_going,
                                          .short_enough = a->search.short_enough,
-                                         .shares_shortening = a->search.shares_shortening,
+                                         .effort_divisor = a->search.effort_divisor,
                                          .shortens = shortens && !a->postponed.is_wanted &&
                                                      !a->plan->mode.skips_shortening};
   return search_adopt_trail(a->system.base, &options, r);

@@ -202,6 +202,7 @@ static struct config_plan plan_of(const struct options *o, const struct config *
                                     OPTION_FAIRNESS, OPTION_QUERIES, OPTION_REFINES) &&
                          !config_has_checkpoint(c),
       .is_symbolic = v[OPTION_ENGINE].number == OPTIONS_SYMBOLIC,
+      .names_first_states = after->given,
       .first_states = after->given ? after->number : scale_threshold(after->number)};
   if (v[OPTION_PLAN].given) {
     p.is_manual = v[OPTION_PLAN].number != OPTIONS_PLAN_AUTO;

@@ -69,9 +69,10 @@ struct config_plan {
   bool names_property; /* some option says what is to be checked */
   /* What the options leave of the plan: */
   bool chooses_methods, may_use_sets, may_abstract, may_reduce_net;
-  bool may_drop_claims;  /* if the methods cannot check them; no option concerns liveness */
-  bool is_symbolic;      /* --engine symbolic */
-  uint64_t first_states; /* the limit of a first search */
+  bool may_drop_claims;    /* if the methods cannot check them; no option concerns liveness */
+  bool is_symbolic;        /* --engine symbolic */
+  bool names_first_states; /* --plan-after is given */
+  uint64_t first_states;   /* the limit of a first search */
 };
 
 struct config_cores {

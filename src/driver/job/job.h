@@ -18,11 +18,10 @@ struct job_request {
   enum plan_stage stage;
   enum attempt_role role;
   bool is_tentative; /* only a complete search or an error completes the task */
-  bool only_proves; /* for a tentative main search: it is sequential, and its errors are dropped
-                     */
-  bool is_symbolic; /* the attempt gets a result of the symbolic engine */
-  bool is_optional; /* the task is not affected if it cannot begin */
-  double seconds;   /* its share of the time; 0: all that is left */
+  bool only_proves;  /* it is a trial (schedule/plain.c), whose errors are dropped */
+  bool is_symbolic;  /* the attempt gets a result of the symbolic engine */
+  bool is_optional;  /* the task is not affected if it cannot begin */
+  double seconds;    /* its share of the time; 0: all that is left */
   struct search_pause_options pause;
   bool wants_more_ranks; /* set when a pause abandons the search to add ranks */
   /* job_run_begin() sets these two. A restored search has the partitions of its checkpoint, and

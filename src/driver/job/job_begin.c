@@ -12,6 +12,7 @@
 #include "ts/memory.h"
 #include "ts/product/product.h"
 
+#include "driver/output/outputs.h"
 #include "driver/refine/refinement.h"
 
 #include <assert.h>
@@ -250,9 +251,10 @@ static void choose_shortening(const struct job *job, struct attempt *a) {
   if (a->search.as_found || !loaded_is_compiled(plan->loaded) ||
       plan->loaded->ts->memory != NULL || !plan_allows_nesting(plan) ||
       job->checkpoint->write != NULL || limits->keeps_going || limits->fails_fast ||
-      a->role == ATTEMPT_FOLLOWING || tasks_of(&job->tasks, a)->is_done)
+      a->role == ATTEMPT_FOLLOWING || tasks_of(&job->tasks, a)->is_done ||
+      !outputs_may_replace_trail(plan))
     return;
-  if (tasks_is_another_open(&job->tasks, attempt_task(a), false))
+  if (tasks_is_another_open(&job->tasks, attempt_task(a)))
     a->search.as_found = a->postponed.is_wanted = true;
   else if (stages_may_use_sets(plan))
     a->search.short_enough = SLICED_TRAIL;

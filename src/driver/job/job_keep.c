@@ -14,6 +14,12 @@
 /* Of the time that is left, for the replay without merging. The trail has yet to be written. */
 static const double COMPARING_PART = 0.25;
 
+static bool is_same_error(const struct attempt *a, const struct attempt *b) {
+  const struct search_error *x = &a->result.error, *y = &b->result.error;
+  return x->kind == y->kind && x->index == y->index && x->in_last_event == y->in_last_event &&
+         a->variant->loaded->observed == b->variant->loaded->observed;
+}
+
 /* An attempt that was completed before, with the same error in the system (not in a claim); or
  * NULL. */
 static const struct attempt *same_violation(const struct job_tasks *tasks,
@@ -23,11 +29,7 @@ static const struct attempt *same_violation(const struct job_tasks *tasks,
   for (uint32_t i = 0; i < tasks->plan->n_tasks && judge_is_of_system(a->outcome.system, error);
        i++) {
     const struct attempt *b = tasks->at[i].is_done ? tasks->at[i].attempt : NULL;
-    if (b != NULL && tasks->at[i].rank < rank && attempt_has_trail(b) &&
-        b->result.error.kind == error->kind &&
-        b->variant->loaded->observed == a->variant->loaded->observed &&
-        b->result.error.index == error->index &&
-        b->result.error.in_last_event == error->in_last_event)
+    if (b != NULL && tasks->at[i].rank < rank && attempt_has_trail(b) && is_same_error(a, b))
       return b;
   }
   return NULL;
@@ -98,15 +100,18 @@ static bool confirm(struct job *job, struct attempt *a) {
   return true;
 }
 
-/* A trail that has gone to no file, or to a pipe, is not written again. */
+/* An error that was published while other tasks were open stays the same, since they may share
+ * its trail file. */
 void job_keep_shorter(struct job *job, struct attempt *a, const struct attempt *kept) {
   const bool has_file = kept->outcome.trail_file != NULL;
   if (!confirm(job, a) || !attempt_has_run(a) || a->outcome.verdict != kept->outcome.verdict ||
-      a->result.error.trail.n_events >= kept->result.error.trail.n_events) {
+      a->result.error.trail.n_events >= kept->result.error.trail.n_events ||
+      (kept->postponed.is_wanted &&
+       judge_is_of_system(kept->outcome.system, &kept->result.error) &&
+       !is_same_error(a, kept))) {
     tasks_drop(&job->tasks, a);
     return;
   }
-  a->rerun = kept->rerun;
   tasks_replace(&job->tasks, a);
   if (has_file)
     publish(job, a);
@@ -133,7 +138,7 @@ static bool is_better(const struct attempt *a, const struct attempt *kept, bool 
   if (a->result.error.kind != SEARCH_NO_ERROR)
     return is_cut && a->search.keep_going && a->result.limit != SEARCH_NO_LIMIT &&
            a->plan->queries.n == 0;
-  return a->stage != PLAN_PROBE && (kept == NULL || supersedes(a, kept));
+  return a->stage != PLAN_PROBE && !a->only_proves && (kept == NULL || supersedes(a, kept));
 }
 
 void job_keep(struct job *job, struct attempt *a, bool is_decisive) {

@@ -17,7 +17,7 @@
 enum { OTHER_SHARES = 2 };
 static const double GRACE_SECONDS = 0.25; /* after a time limit or a signal, for all of them */
 
-static void shorten(struct job *job, const struct attempt *kept, uint32_t sharers) {
+static void shorten(struct job *job, const struct attempt *kept, uint32_t divisor) {
   const struct job_request request = {.task = attempt_task(kept),
                                       .stage = kept->stage,
                                       .role = kept->role == ATTEMPT_ANSWER ? ATTEMPT_ANSWER
@@ -30,9 +30,9 @@ static void shorten(struct job *job, const struct attempt *kept, uint32_t sharer
   a->result.error = kept->postponed.found;
   a->result.error.trail = (struct search_trail){0};
   a->search.shortens = kept->search.shortens;
-  a->search.shares_shortening = sharers;
+  a->search.effort_divisor = divisor;
   a->search.limit.seconds = stop_seconds_left(&job->stop);
-  a->is_announced = kept->is_announced || sharers > 0;
+  a->is_announced = kept->is_announced || divisor > 1;
   a->postponed.has_tried_sets = kept->postponed.has_tried_sets;
   if (!a->search.as_found && continuation_prepend(&a->result, &kept->postponed.found.trail) &&
       continuation_adopt(a, &a->result, true))
@@ -48,18 +48,17 @@ uint64_t job_shorten_postponed(struct job *job, uint64_t cost) {
   double end = 0;
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
     const struct attempt *a = tasks->at[i].attempt;
-    if (!tasks->at[i].is_done || a->postponed.found.trail.n_events == 0 || !attempt_has_run(a))
+    if (!tasks->at[i].is_done || !a->postponed.is_waiting || !attempt_has_run(a))
       continue;
-    const uint32_t sharers = a == tasks->violation ? 0 : (n - 1) / OTHER_SHARES;
+    const uint32_t divisor = a == tasks->violation ? 1 : 1 + (n - 1) / OTHER_SHARES;
     const uint64_t next =
-        search_shortening_cost(job->costs.cost, a->postponed.found.trail.n_events) /
-        (1 + sharers);
+        search_shortening_cost(job->costs.cost, a->postponed.found.trail.n_events) / divisor;
     if (end == 0 && stop_is_due(&job->stop))
       end = clock_now() + GRACE_SECONDS;
     if (next > cost - spent || (end > 0 && clock_now() + a->postponed.replay_seconds > end))
       continue;
     spent += next;
-    shorten(job, a, sharers);
+    shorten(job, a, divisor);
     tasks_end_postponement(&job->tasks, i);
   }
   return spent;

@@ -353,12 +353,14 @@ static void conclude(struct job *job, const struct job_request *request, struct 
   bool decides = is_decisive(&job->tasks, request, a);
   if (a->role == ATTEMPT_LEADING && a->result.ended_by == SEARCH_MEMORY)
     checkpoint_note_exhausted(job->checkpoint, &a->search);
-  /* On its own, each task may be reduced enough to stay within a limit, or be rid of the slow
-   * formula that has kept a first search from ending in its share of the time. */
-  const bool is_slow = a->stage == PLAN_FIRST && a->result.limit == SEARCH_TIME &&
-                       request->seconds > 0 && a->riders.all != 0;
-  if ((is_slow || (decides && a->riders.view != NULL)) && a->result.limit != SEARCH_NO_LIMIT &&
+  if (!decides && a->stage == PLAN_FIRST && a->role == ATTEMPT_LEADING &&
+      request->seconds > 0 && a->riders.all != 0 && sharing_release_slow(&job->tasks, a)) {
+    search_discard(a->suspended);
+    a->suspended = NULL;
+  }
+  if (decides && a->riders.view != NULL && a->result.limit != SEARCH_NO_LIMIT &&
       a->result.error.kind == SEARCH_NO_ERROR) {
+    /* Each task may be reduced enough on its own to stay within the limit. */
     sharing_dissolve(&job->tasks, request->task, a->riders.all);
     decides = false;
   }

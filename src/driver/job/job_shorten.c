@@ -119,7 +119,7 @@ static void search_levels(struct job *job, struct attempt *a) {
   const uint64_t most =
       SETS_FACTOR * search_shortening_cost(job->costs.cost / SETS_FACTOR, n_events);
   const uint64_t earned = (uint64_t)LEVELS_COST * n_events;
-  attempt_allow(b, MIN_OF(earned, most) / (1 + a->search.shares_shortening), COST_WORK);
+  attempt_allow(b, MIN_OF(earned, most) / MAX_OF(a->search.effort_divisor, 1u), COST_WORK);
   struct search_options *search = &b->search;
   search->order = (struct search_order_options){.kind = frontier_by_name("bfs")};
   search->limit.deep = (struct search_deep_limit){0};
@@ -154,14 +154,14 @@ static bool may_have_detours(const struct attempt *a) {
 
 static void keep_for_later(struct attempt *a) {
   const struct search_error *error = &a->result.error;
-  struct search_result copy = {.budget = a->plan->loaded->budget, .error = *error};
-  copy.error.trail = (struct search_trail){0};
+  struct search_result copy;
   const bool is_left =
       a->postponed.is_wanted ||
       (error->trail.n_cycle == 0 && error->trail.n_events <= a->search.short_enough);
   if (is_left && a->result.verdict == SEARCH_VIOLATED && error->trail.n_events > 0 &&
       error->trail.initial != TS_NONE && a->paths.n == 0 && may_have_detours(a) &&
-      continuation_prepend(&copy, &error->trail)) {
+      copy_error(&copy, &a->result)) {
+    a->postponed.is_waiting = true;
     a->postponed.found = copy.error;
     a->postponed.trail_bytes = copy.trail_bytes;
   }
@@ -194,7 +194,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
     return;
   const uint64_t cost = SETS_FACTOR *
                         search_shortening_cost(job->costs.cost / SETS_FACTOR, NEAR_TRAIL) /
-                        (1 + a->search.shares_shortening);
+                        MAX_OF(a->search.effort_divisor, 1u);
   const double end = clock_now() + seconds_for(cost);
   a->search.found(a->search.context, a->outcome.shape, a->result.error.trail.n_events);
   sets_work(&job->reporter, s, cost / SYMBOLIC_WORK_COST, end);
@@ -203,7 +203,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
   if (has_shortest && answer->path.n_events < a->result.error.trail.n_events)
     take_path(a, v, answer->path);
   if (has_shortest && a->result.error.trail.n_events <= answer->path.n_events + 1)
-    a->postponed.found.trail.n_events = 0;
+    a->postponed.is_waiting = false;
   a->postponed.has_tried_sets = true;
   symbolic_close(s);
 }
@@ -220,7 +220,7 @@ static bool suits_sets(const struct plan *plan, const struct attempt *a) {
 /* ---- a judged attempt ---- */
 
 static void try_each(struct job *job, struct attempt *a) {
-  if (a->replay.lift.group != NULL && a->postponed.found.trail.n_events == 0 &&
+  if (a->replay.lift.group != NULL && !a->postponed.is_waiting &&
       (a->search.shortens || a->result.error.trail.n_cycle > 0) && has_time(&job->stop, a))
     shorten_again(a);
   struct variant *v =

@@ -65,14 +65,16 @@ void reporter_update(struct reporter *r) {
     reporter_update_now(r);
 }
 
-static void print_violation(const struct outcome *outcome, uint32_t left, FILE *out) {
+static void print_violation(const struct attempt *a, uint32_t left, FILE *out) {
+  const struct outcome *outcome = &a->outcome;
   fputs("note: ", out);
   outcome_print_verdict(outcome, out, false);
   fputs("note: ", out);
   if (outcome->trail_file != NULL)
     fprintf(out, "written to %s; ", clean_name(outcome->trail_file).at);
-  fprintf(out, "the search goes on for %u more %s\n", left,
-          left == 1 ? "property" : "properties");
+  fprintf(out, "the search goes on for %u more %s%s\n", left,
+          left == 1 ? "property" : "properties",
+          a->postponed.is_waiting ? ", and then shortens this run" : "");
   fflush(out);
 }
 
@@ -87,6 +89,6 @@ void reporter_announce(struct reporter *r) {
     return;
   for (const struct attempt *a; (a = tasks_take_news(tasks)) != NULL;) {
     progress_end(&r->line);
-    print_violation(&a->outcome, left, plan->o->messages);
+    print_violation(a, left, plan->o->messages);
   }
 }

@@ -14,12 +14,15 @@
 #include "driver/job/sharing.h"
 
 #include "base/bits.h"
+#include "base/clock.h"
 #include "search/frontier/frontier.h"
 #include "ts/control.h"
 #include "ts/product/invariant.h"
 #include "ts/product/product.h"
 #include "ts/product/shape.h"
 #include "ts/symmetry.h"
+
+#include <math.h>
 
 /* ---- who rides ---- */
 
@@ -81,6 +84,37 @@ static void set_alone(struct job_tasks *tasks, uint32_t carrier, uint64_t riders
 void sharing_dissolve(struct job_tasks *tasks, uint32_t carrier, uint64_t riders) {
   TASKS_SET(tasks, carrier, is_alone, true);
   set_alone(tasks, carrier, riders);
+}
+
+/* The least of three tries, since the thread may be interrupted. */
+static double seconds_to_test(const struct riders *r, uint32_t i, const uint8_t *state,
+                              uint32_t length) {
+  double least = INFINITY;
+  for (uint32_t k = 0; k < 3; k++) {
+    const double began = clock_now();
+    (void)invariant_wait(r->model, r->claim[i], state, length);
+    least = fmin(least, clock_now() - began);
+  }
+  return least;
+}
+
+/* The initial state stands for all. */
+bool sharing_release_slow(struct job_tasks *tasks, const struct attempt *a) {
+  static const double SLOW_SECONDS = 1e-5;
+  const struct riders *r = &a->riders;
+  const struct search_stats *stats = &a->result.stats;
+  struct budget *budget = tasks->plan->loaded->budget;
+  const size_t bytes = ts_stride(r->model->shape);
+  uint8_t *state = budget_alloc(budget, BUDGET_OTHER, bytes);
+  const uint32_t length = state == NULL ? 0 : ts_code(r->model)->initial(r->model, 0, state);
+  const double most = fmax(SLOW_SECONDS, stats->seconds / 2 / (double)(stats->stored + 1));
+  uint64_t slow = 0;
+  for (uint32_t i = 0; state != NULL && i < SEARCH_MAX_OBSERVED; i++)
+    if ((r->observer.watched >> i & 1) && seconds_to_test(r, i, state, length) > most)
+      slow |= UINT64_C(1) << i;
+  budget_free(budget, BUDGET_OTHER, state, bytes);
+  set_alone(tasks, attempt_task(a), slow);
+  return slow != 0;
 }
 
 /* ---- during the search ---- */

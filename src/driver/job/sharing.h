@@ -28,6 +28,9 @@ struct sharing_witness *sharing_add_witness(struct job_tasks *, uint32_t task,
 /* Makes the riders that the attempt has refuted search alone, and gives them their witnesses.
  */
 void sharing_collect(struct job_tasks *, struct attempt *);
+/* Makes a rider search alone if its formula has taken most of the attempt's time, which no
+ * count shows. True if there is one. */
+bool sharing_release_slow(struct job_tasks *, const struct attempt *);
 /* Makes the carrier and its riders search alone from now on. */
 void sharing_dissolve(struct job_tasks *, uint32_t carrier, uint64_t riders);
 

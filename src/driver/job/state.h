@@ -52,8 +52,7 @@ struct attempt *job_fail(struct job *, const struct job_request *, int status, c
 
 /* job_begin.c */
 
-/* As job_begin(), with the variant and a copy of the result of another attempt, but no trail.
- */
+/* Opens an attempt with the variant and the result of another, but without its trail. */
 struct attempt *job_begin_copy(struct job *, struct job_request, const struct attempt *);
 /* Two options of the request's search (search/options.h). */
 bool job_allows_lossy(const struct job *, const struct job_request *);
@@ -82,8 +81,8 @@ void job_finish(struct job *);
 /* job_shorten.c */
 
 /* Under the automatic plan, searches breadth-first for a trail to replace a long one. Call it
- * before judging, which takes time for each event. It also keeps the error for job_postponed.c.
- */
+ * before judging, which takes time for each event. It also copies the error if some of
+ * the shortening is postponed. */
 void job_shorten_found(struct job *, struct attempt *);
 /* Tries to shorten the trail of a judged attempt, under the automatic plan. It leaves time for
  * the output, in proportion to the time that the trail took to replay. */

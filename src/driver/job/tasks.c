@@ -228,13 +228,13 @@ void tasks_doubt(struct job_tasks *tasks, uint32_t task, const char *why) {
 uint32_t tasks_count_postponed(const struct job_tasks *tasks) {
   uint32_t n = 0;
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++)
-    if (tasks->at[i].is_done && tasks->at[i].attempt->postponed.found.trail.n_events > 0)
+    if (tasks->at[i].is_done && tasks->at[i].attempt->postponed.is_waiting)
       n++;
   return n;
 }
 
 void tasks_end_postponement(struct job_tasks *tasks, uint32_t task) {
-  kept(tasks, task)->postponed.found.trail.n_events = 0;
+  kept(tasks, task)->postponed.is_waiting = false;
 }
 
 void tasks_forget_error(struct job_tasks *tasks, uint32_t task) {
@@ -324,10 +324,9 @@ uint32_t tasks_helped_shares(const struct job_tasks *tasks, uint32_t task) {
 }
 
 /* The open tasks are mostly the last ones. */
-bool tasks_is_another_open(const struct job_tasks *tasks, uint32_t task, bool counts_implied) {
+bool tasks_is_another_open(const struct job_tasks *tasks, uint32_t task) {
   for (uint32_t i = tasks->plan->n_tasks; i-- > 0;)
-    if (i != task && (counts_implied || !tasks->plan->task[i].is_implied) &&
-        tasks_is_open(tasks, i))
+    if (i != task && !tasks->plan->task[i].is_implied && tasks_is_open(tasks, i))
       return true;
   return false;
 }

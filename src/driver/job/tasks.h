@@ -107,8 +107,8 @@ bool tasks_is_open(const struct job_tasks *, uint32_t task);
 bool tasks_is_pending(const struct job_tasks *, uint32_t task);
 /* True if the task is a further copy in the joint claim of one that is pending. */
 bool tasks_is_joined(const struct job_tasks *, uint32_t task);
-/* True if one is open beside this task, which may be the implied one if that counts. */
-bool tasks_is_another_open(const struct job_tasks *, uint32_t task, bool counts_implied);
+/* True if a task other than this one and the implied one is open. */
+bool tasks_is_another_open(const struct job_tasks *, uint32_t task);
 uint32_t tasks_count_open(const struct job_tasks *);
 /* The shares of the time that the task's main search gets for helping other open tasks. */
 uint32_t tasks_helped_shares(const struct job_tasks *, uint32_t task);

@@ -6,6 +6,7 @@
 #include "base/bits.h"
 #include "base/clean.h"
 #include "base/source.h"
+#include "base/staged.h"
 #include "report/format/outfile.h"
 #include "report/result/junit.h"
 #include "upgrade/old_trail.h"
@@ -92,6 +93,14 @@ static bool may_write_trail(const struct loaded *l, const struct rerun *rerun) {
 static bool is_regular_file(const char *path) {
   struct stat info;
   return stat(path, &info) == 0 && S_ISREG(info.st_mode);
+}
+
+bool outputs_may_replace_trail(const struct plan *plan) {
+  const char *path = plan->config->output.trail;
+  struct stat info;
+  return path == NULL ||
+         (strcmp(path, "-") != 0 &&
+          (stat(path, &info) != 0 || (S_ISREG(info.st_mode) && staged_descriptor(path) < 0)));
 }
 
 /* Records the label checks that a replay must know of: checked labels stop statement merging,

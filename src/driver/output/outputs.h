@@ -37,4 +37,8 @@ const char *outputs_offer_trail(const struct loaded *, const struct trailfile *,
  * call it. */
 void outputs_write_lost(const struct options *, const char *reason);
 
+/* False if --trail names a stream, such as a pipe, in which a second trail would follow the
+ * first. */
+bool outputs_may_replace_trail(const struct plan *);
+
 #endif

@@ -24,7 +24,7 @@ enum {
   /* In a large model the remaining tasks share this part of a first search, so that many
    * properties do not take that long each, */
   LARGE_PART = 8,
-  LARGE_STATES = 1000, /* and each gets this many states more, for its trivial errors */
+  LARGE_STATES = 1000, /* and each gets this many states more; also those of a glance */
   EARLY_PART = 4,      /* of a first search, before the reduced one is tried */
   TRIAL_PART = 5,      /* of the states so far, for that trial */
   ACTION_COST = 40000, /* of compiling the reduced model, for each action */
@@ -40,13 +40,17 @@ enum {
 /* ---- the first search ---- */
 
 /* True if a whole first search has been cut short, unless that for safety has shown that only
- * the product with a claim is large. */
-static bool is_known_large(const struct job_tasks *tasks) {
+ * the product with a claim is large. One that a trial has ended counts only for cycles: a
+ * breadth-first search goes on, for the sake of a shortest counterexample. */
+static bool is_known_large(const struct job_tasks *tasks, uint32_t own) {
+  const struct claim *claim = plan_claim(tasks->plan, &tasks->plan->task[own]);
   bool is_large = false;
   for (uint32_t i = 0; i < tasks->plan->n_tasks; i++) {
     const struct job_task *task = &tasks->at[i];
-    if (task->is_done && task->attempt->only_proves)
+    if (task->is_done && task->attempt->only_proves) {
+      is_large |= claim != NULL && claim->has_cycles;
       continue;
+    }
     if (tasks->plan->task[i].claim == TS_NONE && task->is_done &&
         task->attempt->outcome.verdict == OUTCOME_VERIFIED)
       return false;
@@ -73,10 +77,10 @@ static struct attempt_bounds first_bounds(const struct job_tasks *tasks, uint32_
     return b;
   const uint64_t few = scale_threshold(FEW_STATES), each = scale_threshold(LARGE_STATES);
   const double whole = (double)FIRST_COST * (double)MAX_OF(all, few);
-  if (is_known_large(tasks) && all > each)
+  if (is_known_large(tasks, task) && all > each)
     b.states = MIN_OF(most, each + (all - each) / LARGE_PART / tasks->plan->n_tasks);
-  /* Up to the trial of the reduced search, a model with slow steps has the whole cost. */
-  const double part = most == all / EARLY_PART ? 1 : (double)b.states / (double)all;
+  /* Beyond a glance, a model with slow steps may have the whole cost before the trial. */
+  const double part = most > each && most < all ? 1 : (double)b.states / (double)all;
   b.states = net_plan_first_states(tasks->plan, &tasks->plan->task[task], b.states);
   b.states = limit_for_soundness(tasks->plan, task, b.states);
   b.cost = whole * part < 0x1p63 ? (uint64_t)(whole * part) : 0;
@@ -149,10 +153,11 @@ void plain_search_first(struct scheduler *sched, uint32_t task) {
 /* A single task needs a first search only if something else follows it. */
 static bool needs_first(const struct job_tasks *tasks, uint32_t task) {
   const struct job_task *own = &tasks->at[task];
+  const uint32_t last = tasks->plan->n_tasks - 1; /* it may be the implied one */
   return plan_allows_restart(tasks->plan) && tasks_is_pending(tasks, task) &&
          own->effort.first == 0 &&
-         (tasks_is_another_open(tasks, task, true) || tasks_reduces(tasks, task) ||
-          probes_come_first(tasks->plan, task) ||
+         (tasks_is_another_open(tasks, task) || (task != last && tasks_is_open(tasks, last)) ||
+          tasks_reduces(tasks, task) || probes_come_first(tasks->plan, task) ||
           net_plan_shortcuts(tasks->plan, &tasks->plan->task[task]) != 0 ||
           (tasks->plan->is_automatic && own->partitions > 0));
 }
@@ -194,10 +199,10 @@ static void glance_at_all(struct scheduler *sched) {
 /* --plan-after asks for the plain search up to its limit. */
 static bool may_try_reduced(const struct scheduler *sched, uint32_t task) {
   const struct plan *plan = sched->plan;
-  return plan->config->plan.first_states == scale_threshold(FEW_STATES) &&
+  return !plan->config->plan.names_first_states &&
          plan->config->plan.first_states >= EARLY_PART && loaded_is_compiled(plan->loaded) &&
          tasks_reduces(sched->tasks, task) && slot_of(sched->tasks, task) != NULL &&
-         !is_known_large(sched->tasks);
+         !is_known_large(sched->tasks, task);
 }
 
 /* There is no trial if compiling for it takes longer than the rest of the plain search. Once

@@ -76,7 +76,7 @@ uint64_t search_shortening_cost(uint64_t searched, uint32_t n_events) {
 }
 
 static uint64_t own_share(const struct shorten *d, uint64_t cost) {
-  return cost / (1 + d->search->options->shares_shortening);
+  return cost / MAX_OF(d->search->options->effort_divisor, 1u);
 }
 
 /* The cost of the exploration from the initial state. Only a lasso that is too long to read

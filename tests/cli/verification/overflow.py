@@ -79,7 +79,7 @@ def check_a_sliced_counter_is_followed_until_it_wraps(t):
 def check_the_search_for_notes_is_short_without_a_counter(t):
     """The clock counts work. The second model has no statement that could wrap, and so gets no such search."""
     t.environment["CAIRN_CLOCK"] = "work"
-    work = [t.check(t.file("m.pml", WORKERS % (6, 6, step, "skip")), "--plan-after", "100001")["totals"]["seconds"]
+    work = [t.check(t.file("m.pml", WORKERS % (6, 6, step, "skip")), "--plan-after", "100000")["totals"]["seconds"]
             for step in ("i + 1", "(i + 1) % 8")]
     assert work[1] < work[0] < 1.02 * work[1], work
 

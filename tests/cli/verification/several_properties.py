@@ -2,6 +2,7 @@
 """Several properties in one command: turns, early reports, trails, the table, totals and JUnit."""
 
 import json
+import os
 import re
 import signal
 import sys
@@ -73,6 +74,28 @@ def check_counterexamples_are_shortened_after_the_verdicts(t):
         shown = json.loads(t.run("trail", "m.pml", claim["trail"], "--json", "-").stdout)
         assert shown["error"]["length"] == claim["length"]
     assert "shortening" in answer["cpu"]["seconds"] and len([f for f in t.files() if f.startswith("m.")]) == 6
+
+
+def check_a_pipe_gets_one_trail_which_is_short(t):
+    t.file("m.pml", "byte x, y; active proctype P() { do :: y = (y + 1) % 60 :: x = (x + 1) % 30 :: y == 1 -> y = 0 od }\n"
+           "ltl f { [] (x == 2 -> <> (y > 60)) }\nltl g { [] <> (x < 30) }\n")
+    os.mkfifo(t.folder / "pipe")
+    process = t.start("check", "m.pml", "--trail", "pipe")
+    t.file("read.trail", (t.folder / "pipe").read_text())
+    assert process.wait() == 1
+    assert json.loads(t.run("trail", "m.pml", "read.trail", "--json", "-").stdout)["error"]["length"] < 10
+
+
+def check_a_slow_formula_shares_no_search_under_a_time_limit(t):
+    """Only the real clock sees it. The formula takes hundreds of times as long as a state."""
+    t.use_real_time()
+    t.environment["CAIRN_SCALE"] = "100"
+    t.file("m.pml", "byte a, b, c; active proctype P() {\n"
+           "do :: a = (a + 1) % 12 :: b = (b + 1) % 12 :: c = (c + 1) % 12 od }\nltl low { [] (a + b + c < 40) }\n"
+           "ltl slow { [] forall (i : 0 .. 15, j : 0 .. 15, k : 0 .. 63) { (a + i) * (b + j) % (c + k + 1) < 100 } }\n")
+    for words, shared in ([], [False, True, True]), (["--time", "3000"], [False, True, False]):
+        answer = t.check("m.pml", "--engine", "explicit", "--compiler", "none", "--plan-after", "100", *words)
+        assert [c["shared"] for c in answer["claims"]] == shared, answer["claims"]
 
 
 def check_many_counterexamples_share_the_effort(t):
