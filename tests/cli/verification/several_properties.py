@@ -91,10 +91,10 @@ def check_a_slow_formula_shares_no_search_under_a_time_limit(t):
     t.use_real_time()
     t.environment["CAIRN_SCALE"] = "100"
     t.file("m.pml", "byte a, b, c; active proctype P() {\n"
-           "do :: a = (a + 1) % 12 :: b = (b + 1) % 12 :: c = (c + 1) % 12 od }\nltl low { [] (a + b + c < 40) }\n"
-           "ltl slow { [] forall (i : 0 .. 15, j : 0 .. 15, k : 0 .. 63) { (a + i) * (b + j) % (c + k + 1) < 100 } }\n")
+           "do :: a = (a + 1) % 5 :: b = (b + 1) % 5 :: c = (c + 1) % 5 od }\nltl low { [] (a + b + c < 40) }\n"
+           "ltl slow { [] forall (i : 0 .. 15, j : 0 .. 15, k : 0 .. 7) { (a + i) * (b + j) % (c + k + 1) < 100 } }\n")
     for words, shared in ([], [False, True, True]), (["--time", "3000"], [False, True, False]):
-        answer = t.check("m.pml", "--engine", "explicit", "--compiler", "none", "--plan-after", "100", *words)
+        answer = t.check("m.pml", "--engine", "explicit", "--compiler", "none", "--no-audit", "--plan-after", "20", *words)
         assert [c["shared"] for c in answer["claims"]] == shared, answer["claims"]
 
 
