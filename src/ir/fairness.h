@@ -4,7 +4,6 @@
 #define CAIRN_IR_FAIRNESS_H
 
 #include "base/source.h"
-#include "ts/fairness.h"
 
 enum ir_fairness_kind { IR_UNFAIR, IR_WEAKLY_FAIR, IR_STRONGLY_FAIR };
 

@@ -5,6 +5,7 @@
 
 #include "ir/fairness.h"
 #include "ir/types.h"
+#include "ts/fairness.h"
 #include "ts/weak.h"
 
 enum ir_location_flag {

@@ -107,7 +107,7 @@ export class RunView {
     if (isChosen || (pageOf(source)?.length ?? 0) < LARGE_PAGE) void this.addTable(source, isChosen);
     else {
       this.showText("This run is very long, and may slow the browser down. ", button("Show it anyway", () => void this.addTable(source, false), "link"));
-      this.source = source; // columns that are typed now ask for it too
+      this.source = source; // entering columns shows the run, as the button does
       this.view.isChosen = false;
     }
   }

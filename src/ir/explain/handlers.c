@@ -1,9 +1,9 @@
 /* handlers.c - divides the loops of a template into handlers. See handlers.h.
  *
  * A process *rests* outside loops, at the head of an outermost loop, at a valid end, and where
- * it may wait for another process, also by polling. The other locations are
- * *inner* ones. A handler is a set of inner locations that edges connect, with the statements
- * that enter and leave them. Nothing here affects a verdict.
+ * it may wait for another process, also by polling. The other locations are *inner* ones. A
+ * handler is a set of inner locations that edges connect, with the statements that enter and
+ * leave them. Nothing here affects a verdict.
  */
 #include "ir/explain/handlers.h"
 

@@ -17,10 +17,12 @@ struct untaken_option {
   uint32_t enabled;           /* the number of the cycle's states in which it is enabled */
   bool is_value; /* a value of a select that is a loop, so `enabled` also counts states beside
                     the cycle */
-  const struct ts_owner
-      *idle;        /* its process, if that at most counts in a select in the cycle; or NULL */
-  bool is_alone;    /* the process has no other statement here */
-  bool is_replaced; /* it ends in the cycle, which meets all its conditions */
+  /* Its process, if the cycle has no step of that but the counting of a select; else NULL. */
+  const struct ts_owner *idle;
+  bool is_alone; /* the process has no other statement here */
+  /* The cycle removes the process and starts another in its place. No mark on it can exclude
+   * the cycle, because a process that ends has met all its conditions of fairness. */
+  bool is_replaced;
   /* The innermost option that it opens, that can take a mark and that the cycle never takes.
    * Without one, its innermost choice. May be NULL. */
   const struct ts_choice *choice;
