@@ -38,12 +38,22 @@ void comparison_warn_constant(struct diag *diag, const struct comparison *c) {
             "or test the value before");
 }
 
+/* Texts that are equal without these differ only in parentheses around the whole. */
+static struct span without_end_parentheses(struct span s) {
+  s.begin += (uint32_t)strspn(s.source->text + s.begin, "( \t\r\n");
+  while (s.end > s.begin && strchr(") \t\r\n", s.source->text[s.end - 1]) != NULL)
+    s.end--;
+  return s;
+}
+
 bool comparison_is_reflexive(struct span a, struct span b) {
   if (a.source == NULL || a.source != b.source || a.end >= b.begin)
     return false;
   const char *text = a.source->text;
   if (a.end + strspn(text + a.end, "<=>!() \t\r\n") < b.begin)
     return false;
+  a = without_end_parentheses(a);
+  b = without_end_parentheses(b);
   for (uint32_t i = a.begin, k = b.begin;; i++, k++) {
     i += (uint32_t)strspn(text + i, " \t\r\n");
     k += (uint32_t)strspn(text + k, " \t\r\n");

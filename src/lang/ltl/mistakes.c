@@ -21,6 +21,21 @@ void ltl_report_implication(struct diag *diag, bool is_tolerant, struct span imp
             always, implies, always, implies);
 }
 
+/* A word such as `next` or `U` may also be a variable, which no operand follows. */
+static bool has_temporal_operator(const struct source *source, uint32_t from) {
+  for (struct ltl_token t = ltl_token_at(source, from), after; t.kind != LTL_T_END; t = after) {
+    after = ltl_token_at(source, t.end);
+    const bool is_temporal =
+        t.kind == LTL_T_UNARY ||
+        (t.kind == LTL_T_BINARY &&
+         (t.op == LTL_UNTIL || t.op == LTL_WEAK_UNTIL || t.op == LTL_RELEASE));
+    if (is_temporal && (after.kind == LTL_T_WORD || after.kind == LTL_T_OPEN ||
+                        after.kind == LTL_T_NOT || after.kind == LTL_T_UNARY))
+      return true;
+  }
+  return false;
+}
+
 bool ltl_refuse_in_invariant(struct diag *diag, const struct source *source) {
   const char *text = source->text, *at = text;
   for (char before = '('; *at != '\0'; at++) {
@@ -36,8 +51,8 @@ bool ltl_refuse_in_invariant(struct diag *diag, const struct source *source) {
   const uint32_t begin = (uint32_t)(at - text);
   diag_error(diag, (struct span){source, begin, begin + 2},
              "an invariant is a condition on one state, so it cannot have '%.2s'", at);
-  const bool is_prefix = *at == '[' && strspn(text, " ") == begin &&
-                         strstr(at + 2, "[]") == NULL && strstr(at, "<>") == NULL;
+  const bool is_prefix =
+      *at == '[' && strspn(text, " ") == begin && !has_temporal_operator(source, begin + 2);
   diag_hint(diag, is_prefix ? "it must hold always anyway: leave out the '[]'"
                             : "give a formula to --ltl");
   return true;

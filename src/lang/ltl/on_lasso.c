@@ -103,6 +103,18 @@ static void list_atoms(struct arena *arena, const struct ltl_node *f, bool enter
   list_atoms(arena, f->b, enters_copies, blame);
 }
 
+/* True if the constants in a formula show that it has this value on every run. */
+static bool is_always(const struct ltl_node *f, bool value) {
+  if (f->op == LTL_AND || f->op == LTL_OR)
+    return (f->op == LTL_OR) == value ? is_always(f->a, value) || is_always(f->b, value)
+                                      : is_always(f->a, value) && is_always(f->b, value);
+  if (f->op == LTL_UNTIL || f->op == LTL_RELEASE)
+    return is_always(f->b, value);
+  if (f->a != NULL && f->b == NULL)
+    return is_always(f->a, value != (f->op == LTL_NOT));
+  return f->op == (value ? LTL_TRUE : LTL_FALSE);
+}
+
 /* Descends to the operand that alone gives the formula its value at this position, as long as
  * there is one, and collects the values of the copies on the way. */
 struct claim_blame ltl_failing_values(const struct ltl_node *f, const struct claim_lasso *lasso,
@@ -124,7 +136,8 @@ struct claim_blame ltl_failing_values(const struct ltl_node *f, const struct cla
       value = !value;
       f = f->a;
     } else if (f->op == (value ? LTL_OR : LTL_AND)) {
-      f = find_value(&b, f->a, value, at, true) != TS_NONE ? f->a : f->b;
+      const bool prefers_b = is_always(f->b, value) && !is_always(f->a, value);
+      f = !prefers_b && find_value(&b, f->a, value, at, true) != TS_NONE ? f->a : f->b;
     } else if (f->op == (value ? LTL_EVENTUALLY : LTL_ALWAYS)) {
       f = f->a;
       at = find_value(&b, f, value, at, false);

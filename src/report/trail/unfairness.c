@@ -5,6 +5,8 @@
  */
 #include "report/trail/unfairness.h"
 
+#include "base/ascii.h"
+
 #include <string.h>
 
 /* For a model that cannot state its fairness, or is checked with --fairness. */
@@ -61,22 +63,42 @@ static bool needs_strong(const struct cycle *cycle, const struct untaken_option 
   return o->enabled < cycle->length;
 }
 
-/* The option with the mark behind its binders, up to the end of the line on which its sequence
- * begins. */
+/* Moves a cut that source_squeeze() has made back to the end of a token. */
+static const char *whole_tokens(const char *text, size_t width, struct arena *arena) {
+  if (strlen(text) <= width)
+    return text;
+  size_t n = MIN_OF(width - 1, strcspn(text, "\"'"));
+  while (n > 0 && (text[n - 1] == ' ' || (text[n] != ' ' && ascii_is_name_part(text[n - 1]) ==
+                                                                ascii_is_name_part(text[n]))))
+    n--;
+  return arena_printf(arena, "%.*s …", (int)n, text);
+}
+
+/* The sequence of an option, up to the end of the first line that has more than comments. */
+static const char *first_line(const struct ts_choice *c, struct arena *arena) {
+  enum { WIDTH = 48 };
+  static const char blank[] = " \t\r\n\\"; /* a backslash continues a macro */
+  const char *text = c->text.source->text, *line = "";
+  const uint32_t begin = c->body + (uint32_t)strspn(text + c->body, blank);
+  for (uint32_t end = begin; *line == '\0' && end < c->text.end;) {
+    end += (uint32_t)strspn(text + end, blank);
+    end = MIN_OF(c->text.end, end + (uint32_t)strcspn(text + end, "\r\n"));
+    line = source_squeeze(
+        arena, (struct span){c->text.source, begin, end - (text[end - 1] == '\\')}, WIDTH);
+  }
+  return whole_tokens(line, WIDTH, arena);
+}
+
+/* The beginning of the option, with the mark behind its binders. */
 static const char *marked_line(const struct ts_choice *c, bool is_strong, struct arena *arena) {
-  enum { BINDERS_WIDTH = 160, BODY_WIDTH = 48 };
+  enum { BINDERS_WIDTH = 160 };
   const struct source *source = c->text.source;
-  const char *first = source->text + c->body;
-  first += strspn(first, " \t\r\n");
-  uint32_t end = MIN_OF(c->text.end, (uint32_t)(first + strcspn(first, "\r\n") - source->text));
-  end -= source->text[end - 1] == '\\' ? 1 : 0; /* which continues a macro */
   const char *left =
       source_squeeze(arena, (struct span){source, c->text.begin, c->mark}, BINDERS_WIDTH);
   const char *right =
       source_squeeze(arena, (struct span){source, c->mark_end, c->body}, BINDERS_WIDTH);
   return arena_printf(arena, "%s%s%s %sfair %s", left, *right == '\0' ? "" : " ", right,
-                      is_strong || c->is_strong ? "strongly " : "",
-                      source_squeeze(arena, (struct span){source, c->body, end}, BODY_WIDTH));
+                      is_strong || c->is_strong ? "strongly " : "", first_line(c, arena));
 }
 
 /* What can exclude the cycle, the best first. A mark on an option assumes less than one on a
@@ -104,17 +126,30 @@ static enum remedy remedy_of(const struct untaken_option *o) {
                                                                                 : own;
 }
 
+/* "line 4", or "line 4 of common.h" outside the model's own file. */
+static const char *line_of(const struct ts_shape *shape, const struct untaken_option *o,
+                           struct arena *arena) {
+  struct ts_position at = o->position;
+  if (remedy_of(o) == MARK_OPTION) {
+    at.file = o->choice->text.source->shown;
+    at.line = source_line(o->choice->text.source, o->choice->text.begin);
+  }
+  return at.file == NULL || strcmp(at.file, shape->name) == 0
+             ? arena_printf(arena, "line %u", at.line)
+             : arena_printf(arena, "line %u of %s", at.line, at.file);
+}
+
 #define GUARANTEE "hint: does the real system guarantee that "
 
-static const char *advise_on(const struct cycle *cycle, const struct untaken_option *o,
-                             struct arena *arena) {
+static const char *advise_on(const struct ts_shape *shape, const struct cycle *cycle,
+                             const struct untaken_option *o, struct arena *arena) {
   struct roster types = {0};
+  const char *line = line_of(shape, o, arena);
   switch (remedy_of(o)) {
   case MARK_OPTION:
-    return arena_printf(
-        arena, GUARANTEE "the option at line %u is taken in the end? If so, write '%s'.",
-        source_line(o->choice->text.source, o->choice->text.begin),
-        marked_line(o->choice, needs_strong(cycle, o), arena));
+    return arena_printf(arena,
+                        GUARANTEE "the option at %s is taken in the end? If so, write '%s'.",
+                        line, marked_line(o->choice, needs_strong(cycle, o), arena));
   case MARK_PROCESS:
     roster_add(&types, ts_written_type(o->idle));
     return advise_processes(&types, needs_strong(cycle, o), arena);
@@ -123,32 +158,32 @@ static const char *advise_on(const struct cycle *cycle, const struct untaken_opt
         arena, GUARANTEE "each value is chosen in the end? If so, replace the select by '%s'.",
         o->choice->family);
   case SPLIT_MESSAGES:
-    return arena_printf(
-        arena,
-        GUARANTEE
-        "each message is received in the end? If so, line %u needs an option for each, "
-        "as in ':: any (v : first .. last) strongly fair c?v'.",
-        o->position.line);
+    return arena_printf(arena,
+                        GUARANTEE "each message is received in the end? If so, %s needs an "
+                                  "option for each: write ':: any (v : first .. last) strongly "
+                                  "fair', and receive v in the field in which they differ.",
+                        line);
   case LEAVE_ATOMIC:
     return arena_printf(arena,
-                        GUARANTEE "the choice at line %u is fair? If so, move it out of "
+                        GUARANTEE "the choice at %s is fair? If so, move it out of "
                                   "its atomic sequence, where no mark applies.",
-                        o->position.line);
+                        line);
   case ASSUME:
     return arena_printf(arena,
-                        "hint: no mark can force the choice at line %u%s. If it is fair in "
+                        "hint: no mark can force the choice at %s%s. If it is fair in "
                         "reality, make that a premise of the formula.",
-                        o->position.line, o->is_replaced ? ", since its process ends" : "");
+                        line, o->is_replaced ? ", since its process ends" : "");
   default:
     return NULL;
   }
 }
 
-static const char *advise_untaken(const struct cycle *cycle, struct arena *arena) {
+static const char *advise_untaken(const struct ts_shape *shape, const struct cycle *cycle,
+                                  struct arena *arena) {
   const struct untaken_option *best = cycle->untaken.at;
   for (const struct untaken_option *o = best; o < cycle->untaken.at + cycle->untaken.n; o++)
     best = remedy_of(o) < remedy_of(best) ? o : best;
-  return advise_on(cycle, best, arena);
+  return advise_on(shape, cycle, best, arena);
 }
 
 const char *unfairness_advise(const struct ts_shape *shape, const struct cycle *cycle,
@@ -160,7 +195,7 @@ const char *unfairness_advise(const struct ts_shape *shape, const struct cycle *
     return advise_command(cycle);
   if (cycle->untaken.n == 0)
     return advise_first_mark(cycle, arena);
-  const char *advice = advise_untaken(cycle, arena);
+  const char *advice = advise_untaken(shape, cycle, arena);
   return advice != NULL && is_commanded
              ? arena_printf(arena, "%s Then mark the proctypes in place of --fairness.", advice)
              : advice;

@@ -118,19 +118,26 @@ static uint64_t deciding_propositions(const struct analysis *f, uint64_t letter)
   return 0;
 }
 
-/* Names those propositions, with their values. False if there is no choice, or it is unknown.
- */
+/* Names those propositions, with their values, or none if a copy fails on every run. False if
+ * there is no choice, or it is unknown. */
 static bool read_deciding(struct analysis *f, const struct search_trail *trail,
                           struct why *why) {
   const uint32_t n = propositions_count(f->ts);
-  if (n < 2 || f->ts->shape->product_of->first_transient != 0)
+  if (f->ts->shape->product_of->first_transient != 0)
     return false;
   const uint64_t letter = propositions_read(f->ts, f->last, f->last_length).holds;
   uint64_t deciding = deciding_propositions(f, letter);
-  find_failing_copy(f->ts, trail, f->arena, why);
+  const char *copy = find_failing_copy(f->ts, trail, f->arena, why);
+  if (copy != NULL && why->unblamed == bits_lowest(n)) /* it fails without reading the state */
+    why->failing = copy;
+  if (why->failing != NULL || (copy != NULL && deciding == 0 && trail->n_events == 0)) {
+    why->unblamed = bits_lowest(n);
+    why->values = NULL;
+    return true;
+  }
   if ((deciding & ~why->unblamed) == 0) /* that copy fails only if the run ends here */
     why->unblamed = 0;
-  deciding &= ~why->unblamed;
+  deciding &= n < 2 ? 0 : ~why->unblamed;
   const char *all = NULL;
   for (uint32_t i = 0; i < n; i++) {
     if ((deciding >> i & 1) == 0)

@@ -167,6 +167,12 @@ def check_a_hint_shows_the_line_with_its_mark(t):
             ("any (i : 0 .. 1) strongly fair any (j : I) a[j] = i /* why */", "#define I 0 .. 1", 5,
              "any (i : 0 .. 1) any (j : I) strongly fair a[j] = i"),
             ("fair x -> done = true;\n skip", "", 5, "strongly fair x -> done = true;"),
+            ("// finish\n done = true", "", 5, "fair done = true"),
+            ("/* one\n two */\n done = true;\n skip", "", 5, "fair done = true;"),
+            ("EITHER", "#define EITHER if :: skip :: \\\n done = true \\\n fi", 2, "fair done = true"),
+            ("done = true; " * 5, "", 5, "fair " + "done = true; " * 3 + "done = …"),
+            ("done=true;" * 5, "", 5, "fair " + "done=true;" * 4 + "done= …"),
+            (f'done = true; printf("{"word " * 9}")', "", 5, "fair done = true; printf …"),
             ("MARK x -> SET", "#define MARK fair\n#define SET done = true", 6, "strongly fair x -> SET"),
             ("either(done)", "inline either(s) { if :: skip :: s = true fi }", 2, "fair s = true"),
             ("EITHER(done)", "#define EITHER(v) if :: skip :: v = true fi", 2, "fair v = true"),
@@ -176,11 +182,35 @@ def check_a_hint_shows_the_line_with_its_mark(t):
         assert said.endswith(f"option at line {line} is taken in the end? If so, write ':: {marked}'."), (option, said)
 
 
+def check_a_hint_names_an_included_file(t):
+    t.file("part.h", "\ninline either(s) { if :: skip :: s = true fi }\n"
+           "inline both(s) { atomic { x = !x; if :: skip :: s = true fi } }\n")
+    for call, says in ("either", "the option at line 2 of part.h is"), ("both", "the choice at line 3 of part.h is"):
+        assert says in advice(t, f"do :: {call}(done) od", '#include "part.h"'), call
+
+
+def check_a_select_is_replaced_as_it_is_written(t):
+    for head, family in [
+            ("inline pick(r, hi) { select (r : 0 .. hi) }", "(v : 0 .. hi) strongly fair r = v"),
+            ("inline pick(v, hi) { select (v : 0 .. hi) }", "(v2 : 0 .. hi) strongly fair v = v2"),
+            ("#define pick(r, hi) select (r : 0 .. hi)", "(v : 0 .. hi) strongly fair r = v"),
+            ("#define pick(r, v) select (r : 0 .. \\\n v)", "(v2 : 0 .. v) strongly fair r = v2"),
+            ("#define BIT 0 .. 1\ninline pick(r, hi) { select (r : BIT) }", "(v : BIT) strongly fair r = v")]:
+        family = f"if :: any {family} fi"
+        assert advice(t, "do :: pick(x, 0); pick(done, 1) od", head).endswith(f"select by '{family}'."), head
+        followed = re.sub(r"select \([^)]*\)", family, (t.folder / "m.pml").read_text())
+        t.check(t.file("m.pml", followed), "--ltl", "<> done")
+    for last, says in (255, "(v : 0 .. 255)"), (256, "no mark can force"), (20000, "no mark can force"):
+        assert says in advice(t, f"int n; do :: select (n : 0 .. {last}); done = n == 3 od"), last
+
+
 def check_a_hint_says_what_helps_where_no_mark_does(t):
     for body, says in [
             ("do :: strongly fair select (done : 0 .. 1) od", "'if :: any (v : 0 .. 1) strongly fair done = v fi'"),
             ("bit v; do :: select (done : 0 .. 1) od", "(v2 : 0 .. 1) strongly fair done = v2 fi'"),
             ("c!1; do :: c!0; c?done od", "line 4 needs an option for each"),
+            ("chan d = [2] unordered of { bit, bit }; d!0,1; do :: d!0,0; d?x,done od",
+             "strongly fair', and receive v in the field in which they differ."),
             ("do :: atomic { x = !x; if :: skip :: done = true fi } od", "move it out of its atomic sequence"),
             ("do :: x = !x :: { done = true } unless { a[0] } od", "no mark can force the choice at line 4.")]:
         assert says in advice(t, body), body
@@ -197,6 +227,17 @@ def check_only_the_failing_copy_is_shown(t):
         for said in t.run("check", "m.pml", *words, status=1).stdout, t.run("trail", "m.pml").stdout:
             assert set(re.findall(r"with i = (\d) is", said)) == {"2"}, said
         assert "with i = 3 is" in t.run("trail", "m.pml", "--full").stdout
+
+
+def check_a_copy_that_fails_on_every_run_is_named(t):
+    t.file("m.pml", "bool a[N]; active [N] proctype P() { a[_pid] = true }\n"
+           "ltl { forall (i : 0 .. N-1) { <> (a[i] && i != N-1) } }")
+    for n, words in (4, ["-D", "N=4"]), (2, ["-D", "N=2"]), (4, ["--vary", "N=4..5"]):
+        said = t.run("check", "m.pml", *words, status=1).stdout
+        assert f"does not hold for i = {n - 1} " in said and "with i =" not in said and "a[0]" not in said, said
+    formula = "forall (i : 0 .. 3) { <> (a[i] && i != 3) && [] <> a[i] }"
+    said = t.run("check", "m.pml", "-D", "N=4", "--ltl", formula, status=1).stdout
+    assert not re.search(r"i = [012]", said), said
 
 
 def check_the_first_violated_size_has_its_cause(t):
@@ -220,6 +261,12 @@ def check_a_faulty_range_is_named_and_its_hint_works(t):
             said = t.error("check", t.file("m.pml", f"{head}init {{ {use % wrong} }}"), says=says).stderr
             assert right[2:] in said.split("hint:")[1], said
             t.run("info", t.file("m.pml", f"{head}init {{ {use % right} }}"))
+        said = t.error("check", t.file("m.pml", f"{head}init {{ {use % ': 1, 2'} }}"), says="expected '..'").stderr
+        assert "count" not in said.splitlines()[0], said
+    for use, says in [("do :: any (i : x) skip od", "where i < n"), ("select (x : x)", "0 .. x - 1"),
+                      ("each (i : 2, j : 0 .. 1) { skip }", "': 0 .. 1'"), ("do :: any (mtype m) skip od", "c .. a"),
+                      ("for (x in mtype) { skip }", "c .. a")]:
+        t.error("check", t.file("m.pml", f"{head}init {{ {use} }}"), says=says)
     t.run("info", t.file("m.pml", "let count(n) = n + 1; active proctype P() { byte v } ltl { [] (count(P:v) > 0) }"))
 
 
@@ -231,12 +278,18 @@ def check_an_invariant_has_no_temporal_operator(t):
         for formula in "[] (x == 1 -> <> (x == 0))", "<> (x == 0)":
             t.error("check", model, "--invariant", formula, says="give a formula to --ltl")
             t.check(model, "--ltl", formula)
+        for formula in "[] (x == 1 -> X x == 2)", "[] (x < 3 U x == 0)":
+            t.error("check", model, "--invariant", formula, says="give a formula to --ltl")
+    t.error("check", t.file("m.pml", PULSE + "bit next, U;"), "--invariant", "[] (next < 2 || U)", says="leave out")
+    for formula in "always x", "G (x < 3)":
+        t.error("check", "m.pml", "--invariant", formula, says="give --ltl a formula with [] or <>")
 
 
 def check_a_comparison_with_itself_is_reported(t):
     head = "#define SAME(p, q) (p == q)\nbyte v[2]; inline same(p, q) { assert(p == q) }\n"
     for text, warns in [("assert(v[0] == v[ 0 ])", True), ("v[0] + 1 <= v[0] + 1", True),
-                        ("assert(v[0] == v[1])", False),
+                        ("assert(v[0] == v[1])", False), ("assert((v[0]) == v[0])", True),
+                        ("assert((v[0] + 1) * 1 == v[0] + 1 * 1)", False),
                         ("assert(forall (i : 0 .. 1) { v[i] == v[i] })", True), ("assert(1 == 1)", False),
                         ("assert(forall (i : 0 .. 1, j : 0 .. 1) { v[i] == v[j] })", False),
                         ("same(v[0], v[0]); assert(SAME(v[0], v[0]))", False)]:

@@ -130,9 +130,9 @@ def replace_command(user):
 def rewrite_option(user, number, new):
     """A long line is cut, and keeps its end."""
     old = user.line(number)
-    if new.endswith("…"):
-        kept = re.split(r"\bfair ", new[:-1], maxsplit=1)[1]
-        new = new[:-1] + old[old.rindex(kept) + len(kept):]
+    if new.endswith(" …"):
+        kept = re.split(r"\bfair ", new[:-2], maxsplit=1)[1]
+        new = new[:-2] + old[old.rindex(kept) + len(kept):]
     user.set_line(number, old[:old.index("::")] + new)
     return "option behind a binder" if "any (" in new else "option"
 

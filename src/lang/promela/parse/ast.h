@@ -22,6 +22,7 @@
 #include "ir/fairness.h"
 #include "lang/promela/parse/ast_decl.h"
 #include "lang/promela/parse/ast_expr.h"
+#include "ts/fairness.h"
 
 #define PROMELA_MAX_DEPTH      500u
 #define PROMELA_MAX_DIMENSIONS 16u

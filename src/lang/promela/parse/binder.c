@@ -49,7 +49,8 @@ static bool finds_question(struct promela_parser *p) {
          !promela_at(p, PROMELA_T_LBRACKET);
 }
 
-enum range_kind { NO_RANGE, WITHOUT_DOTS, OF_NUMBERS, OF_MESSAGES };
+/* A faulty range is a type, or `NAME :` without dots. */
+enum range_kind { NO_RANGE, FAULTY_RANGE, OF_NUMBERS, OF_MESSAGES };
 
 /* What begins this many tokens ahead. */
 static enum range_kind range_ahead(struct promela_parser *p, uint32_t n_tokens) {
@@ -59,9 +60,9 @@ static enum range_kind range_ahead(struct promela_parser *p, uint32_t n_tokens) 
   while (n_tokens-- > 0)
     promela_advance(p);
   if (!promela_take(p, PROMELA_T_NAME))
-    kind = NO_RANGE;
+    kind = promela_at_type(p) ? FAULTY_RANGE : NO_RANGE;
   else if (promela_at_word(p, "in") || promela_at(p, PROMELA_T_COLON))
-    kind = !promela_take(p, PROMELA_T_COLON) || finds_dots(p) ? OF_NUMBERS : WITHOUT_DOTS;
+    kind = !promela_take(p, PROMELA_T_COLON) || finds_dots(p) ? OF_NUMBERS : FAULTY_RANGE;
   else if (finds_question(p))
     kind = OF_MESSAGES;
   p->n_silent--;
@@ -70,8 +71,8 @@ static enum range_kind range_ahead(struct promela_parser *p, uint32_t n_tokens) 
   return kind;
 }
 
-/* `(NAME : …` without dots may be an argument such as P:x. Unless the word has another meaning,
- * it is a faulty range. */
+/* What looks like a faulty range may be an argument such as P:x, so it makes a binder only if
+ * the word has no other meaning. */
 bool promela_at_binder(struct promela_parser *p, const char *word) {
   if (!promela_at_word(p, word) || promela_peek(p)->kind != PROMELA_T_LPAREN)
     return false;
@@ -79,7 +80,7 @@ bool promela_at_binder(struct promela_parser *p, const char *word) {
   if (name->inline_def != NULL)
     return false;
   const enum range_kind kind = range_ahead(p, 2);
-  return kind == WITHOUT_DOTS ? name->binding == NULL && promela_other_meaning(name) == NULL
+  return kind == FAULTY_RANGE ? name->binding == NULL && promela_other_meaning(name) == NULL
                               : kind != NO_RANGE;
 }
 
@@ -102,7 +103,7 @@ static const struct promela_mtype *find_mtype(struct promela_parser *p) {
 }
 
 bool promela_refuse_type_as_range(struct promela_parser *p) {
-  if (p->token.kind < PROMELA_T_TYPE_BIT)
+  if (!promela_at_type(p))
     return false;
   const bool is_mtype = promela_at(p, PROMELA_T_TYPE_MTYPE);
   const bool is_bit = promela_at(p, PROMELA_T_TYPE_BIT) || promela_at(p, PROMELA_T_TYPE_BOOL);
@@ -121,17 +122,24 @@ bool promela_refuse_type_as_range(struct promela_parser *p) {
   return true;
 }
 
-/* In `1 - 2`, the minus sign rather stands for the dots. */
-bool promela_expect_dots(struct promela_parser *p, const struct promela_expr *first) {
-  const bool ends = promela_at(p, PROMELA_T_RPAREN) || promela_at(p, PROMELA_T_COMMA) ||
-                    promela_at_word(p, "where");
+#define LARGEST_RANGE "name the largest range, and restrict it: (i : 0 .. N-1 where i < n)"
+
+/* One expression that is the whole range is taken for a count. `1, 5` and `1 - 5` are not: they
+ * are more likely two ends with the wrong sign between them. */
+bool promela_expect_dots(struct promela_parser *p, const struct promela_expr *first,
+                         bool needs_constant) {
+  int32_t value;
+  const bool ends = promela_at(p, PROMELA_T_RPAREN) || promela_at_word(p, "where") ||
+                    (promela_at(p, PROMELA_T_COMMA) && range_ahead(p, 1) != NO_RANGE);
   if (!ends || first->kind == PROMELA_SUB)
     return promela_expect(p, PROMELA_T_DOTS, "between the ends of the range");
   const char *text = source_squeeze(p->arena, first->span, 40);
   const bool is_bare = ir_arity(promela_operator(first)) == 2 && !first->parenthesised;
   if (!promela_error(p, promela_position_of(first), "a range needs two ends, not a count"))
     return false;
-  if (first->kind == PROMELA_CONST && *text >= '0' && *text <= '9')
+  if (needs_constant && !promela_fold(first, &value))
+    promela_hint(p, LARGEST_RANGE);
+  else if (first->kind == PROMELA_CONST && *text >= '0' && *text <= '9')
     promela_hint(p, "write ': 0 .. %lld'", (long long)first->value - 1);
   else
     promela_hint(p, is_bare ? "write ': 0 .. (%s) - 1'" : "write ': 0 .. %s - 1'", text);
@@ -146,7 +154,7 @@ static const struct promela_expr *parse_bound(struct promela_parser *p, int64_t 
     return NULL;
   if (p->n_dry == 0 && !promela_evaluate_noting(e, &value, &p->model->misfit)) {
     if (promela_error(p, promela_position_of(e), "the end of a range must be a constant"))
-      promela_hint(p, "name the largest range, and restrict it: (i : 0 .. N-1 where i < n)");
+      promela_hint(p, LARGEST_RANGE);
     return NULL;
   }
   *bound = value;
@@ -240,7 +248,7 @@ static bool parse_range(struct promela_parser *p, struct range *range) {
     return parse_pids(p, range);
   if (!promela_expect(p, PROMELA_T_COLON, "and a range, or 'in' and a proctype") ||
       promela_refuse_type_as_range(p) || (first = parse_bound(p, &range->first)) == NULL ||
-      !promela_expect_dots(p, first) || (last = parse_bound(p, &range->last)) == NULL)
+      !promela_expect_dots(p, first, true) || (last = parse_bound(p, &range->last)) == NULL)
     return false;
   range->is_fixed = p->n_bound_uses == n_uses;
   for (uint32_t i = begin; i < p->log.n; i++)
@@ -436,8 +444,9 @@ static bool parse_pattern(struct promela_parser *p, struct message *m) {
   for (bool goes_on = true; goes_on;) {
     if (!parse_field(p, m))
       return false;
+    const enum range_kind next = promela_at(p, PROMELA_T_COMMA) ? range_ahead(p, 1) : NO_RANGE;
     goes_on = promela_at(p, PROMELA_T_LPAREN) ||
-              (promela_at(p, PROMELA_T_COMMA) && range_ahead(p, 1) <= WITHOUT_DOTS);
+              (promela_at(p, PROMELA_T_COMMA) && next != OF_NUMBERS && next != OF_MESSAGES);
     depth += promela_at(p, PROMELA_T_LPAREN);
     if (goes_on)
       promela_advance(p);
@@ -528,6 +537,8 @@ static bool parse_messages(struct promela_parser *p, const struct unrolling *u) 
 
 /* Parses the ranges from the current one on, and then the body, for all their values. */
 static bool parse_ranges(struct promela_parser *p, const struct unrolling *u) {
+  if (promela_refuse_type_as_range(p))
+    return false;
   if (promela_peek(p)->kind != PROMELA_T_COLON && range_ahead(p, 0) == OF_MESSAGES)
     return parse_messages(p, u);
   const struct promela_position begin = p->token.position;

@@ -6,6 +6,11 @@
  */
 #include "lang/promela/parse/parser.h"
 
+#include "base/ascii.h"
+#include "lang/promela/text/origin.h"
+
+#include <string.h>
+
 static bool at_word_of_mark(const struct promela_parser *p) {
   return promela_at_word(p, "fair") || promela_at_word(p, "strongly") ||
          promela_at_word(p, "unfair");
@@ -130,24 +135,73 @@ struct ts_choice *promela_option_choice(struct promela_parser *p,
   return choice;
 }
 
-/* Bounds that are not constant go into a `where`, and the author must supply the range. */
+/* The written text up to `end` outside brackets. NULL if the parentheses around it close first.
+ */
+static const char *read_until(struct promela_parser *p, struct promela_lexer *lexer,
+                              enum promela_token_kind end) {
+  struct promela_tokens part = {0};
+  for (int depth = 0; depth >= 0;) {
+    struct promela_token t = promela_lex(lexer);
+    if (t.kind == end && depth == 0)
+      return promela_join(p->tree, part.at, part.n, false);
+    if (t.kind == PROMELA_T_END)
+      break;
+    depth += (t.kind == PROMELA_T_LPAREN || t.kind == PROMELA_T_LBRACKET) -
+             (t.kind == PROMELA_T_RPAREN || t.kind == PROMELA_T_RBRACKET);
+    t.space |= t.newline;
+    *ARENA_PUSH(p->tree, &part) = t;
+  }
+  return NULL;
+}
+
+/* The range of a select as that of the binder `v`, or NULL. Bounds that are not constant go
+ * into a `where`, and the author must supply the range. */
+static const char *read_range(struct promela_parser *p, struct promela_lexer *lexer,
+                              const char *v, bool is_constant) {
+  if (is_constant)
+    return read_until(p, lexer, PROMELA_T_RPAREN);
+  const char *a = read_until(p, lexer, PROMELA_T_DOTS);
+  const char *b = a == NULL ? NULL : read_until(p, lexer, PROMELA_T_RPAREN);
+  return b == NULL
+             ? NULL
+             : arena_printf(p->tree, "first .. last where %s <= %s && %s <= %s", a, v, v, b);
+}
+
+static bool has_word(const char *text, const char *word) {
+  for (const char *at = text; (at = strstr(at, word)) != NULL; at++)
+    if ((at == text || !ascii_is_name_part(at[-1])) && ascii_word_length(at) == strlen(word))
+      return true;
+  return false;
+}
+
+/* The family replaces the select where that is written, which may be an inline or a macro. So
+ * it has their parameters, and its name is none that their file uses. */
 struct ts_choice *promela_select_choice(struct promela_parser *p,
-                                        const struct promela_stmt *select) {
-  const struct promela_loop_head *head = select->head;
-  const char *v = "v", *a = head->a.shown, *b = head->b.shown;
-  int32_t value;
+                                        const struct promela_stmt *select,
+                                        struct promela_position keyword) {
+  enum { MAX_VALUES = 256 }; /* a check with a condition for each of more is too slow */
   if (p->n_dry > 0)
     return NULL;
-  for (uint32_t i = 2; is_taken(p, v); i++)
-    v = arena_printf(p->tree, "v%u", i);
-  const char *range =
-      promela_fold(select->a, &value) && promela_fold(select->b, &value)
-          ? arena_printf(p->tree, "%s .. %s", a, b)
-          : arena_printf(p->tree, "first .. last where %s <= %s && %s <= %s", a, v, v, b);
   struct ts_choice *choice = ARENA_NEW(p->arena, struct ts_choice);
-  *choice = (struct ts_choice){
-      .kind = TS_CHOICE_VALUE,
-      .family = arena_printf(p->arena, "if :: any (%s : %s) strongly fair %s = %s fi", v, range,
-                             head->target.shown, v)};
+  choice->kind = TS_CHOICE_OTHER;
+  const bool is_in_macro = keyword.spelled.source != NULL;
+  const struct span place = is_in_macro ? keyword.spelled : keyword.span;
+  int32_t low, high;
+  const bool is_constant = promela_fold(select->a, &low) && promela_fold(select->b, &high);
+  if (place.source == NULL || (is_constant && (int64_t)high - low >= MAX_VALUES))
+    return choice;
+  const char *v = "v", *file = is_in_macro || keyword.call != NULL ? place.source->text : "";
+  for (uint32_t i = 2; is_taken(p, v) || has_word(file, v); i++)
+    v = arena_printf(p->tree, "v%u", i);
+  struct promela_lexer lexer = origin_lexer(p->tree, place.source, place.end);
+  const char *target = promela_lex(&lexer).kind == PROMELA_T_LPAREN
+                           ? read_until(p, &lexer, PROMELA_T_COLON)
+                           : NULL;
+  const char *range = target == NULL ? NULL : read_range(p, &lexer, v, is_constant);
+  if (range != NULL)
+    *choice = (struct ts_choice){
+        .kind = TS_CHOICE_VALUE,
+        .family = arena_printf(p->arena, "if :: any (%s : %s) strongly fair %s = %s fi", v,
+                               range, target, v)};
   return choice;
 }

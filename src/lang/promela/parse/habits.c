@@ -81,7 +81,9 @@ void promela_hint_temporal(struct promela_parser *p, const char *word) {
                                       "always", "eventually", "globally", "finally"};
   for (uint32_t i = 0; i < COUNT_OF(words); i++)
     if (strcmp(word, words[i]) == 0)
-      promela_hint(p, "always is written [], and eventually <>");
+      promela_hint(p, p->is_command_line
+                          ? "a condition is about one state: give --ltl a formula with [] or <>"
+                          : "always is written [], and eventually <>");
 }
 
 static bool may_be_in_message(enum promela_token_kind kind) {

@@ -487,7 +487,8 @@ bool promela_at_binder(struct promela_parser *, const char *word);
 /* For any range. The first is true, after an error, if a type stands in its place. The second
  * consumes the `..` after its first end, or is false after an error. */
 bool promela_refuse_type_as_range(struct promela_parser *);
-bool promela_expect_dots(struct promela_parser *, const struct promela_expr *first);
+bool promela_expect_dots(struct promela_parser *, const struct promela_expr *first,
+                         bool needs_constant);
 
 /* One choice of values. The result of a dry one is to be dropped. */
 struct promela_copy {
@@ -557,7 +558,8 @@ struct ir_fairness *promela_parse_option_mark(struct promela_parser *,
 /* For the option, or the range of a select, that has just been read. NULL in a dry pass. */
 struct ts_choice *promela_option_choice(struct promela_parser *, struct promela_option_head,
                                         const struct ir_fairness *mark);
-struct ts_choice *promela_select_choice(struct promela_parser *, const struct promela_stmt *);
+struct ts_choice *promela_select_choice(struct promela_parser *, const struct promela_stmt *,
+                                        struct promela_position keyword);
 
 /* ---- steps.c ---- */
 

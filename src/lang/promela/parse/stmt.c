@@ -37,7 +37,7 @@ static bool parse_range(struct promela_parser *p, struct promela_stmt *stmt,
   const bool is_literal = at_literal(p, PROMELA_T_DOTS) && p->token.position.call == NULL;
   stmt->a = promela_parse_expr(p);
   head->a = promela_show_part(p, begin, stmt->a);
-  if (stmt->a == NULL || !promela_expect_dots(p, stmt->a))
+  if (stmt->a == NULL || !promela_expect_dots(p, stmt->a, false))
     return false;
   stmt->has_literal_bounds = is_literal && at_literal(p, PROMELA_T_RPAREN);
   begin = p->log.n;
@@ -148,6 +148,7 @@ static void reject_c_loop(struct promela_parser *p, const struct promela_stmt *s
 
 /* ( lvalue : expr .. expr ) | ( lvalue in lvalue ) */
 static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
+  const struct promela_position keyword = p->token.position;
   promela_advance(p);
   if (!promela_expect(p, PROMELA_T_LPAREN, "after this word"))
     return false;
@@ -162,6 +163,8 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
       promela_token_is(&p->token, "in")) {
     stmt->kind = PROMELA_FOR_IN;
     promela_advance(p);
+    if (promela_refuse_type_as_range(p))
+      return false;
     begin = p->log.n;
     stmt->a = promela_parse_lvalue(p, true);
     head->a = promela_show_part(p, begin, stmt->a);
@@ -178,7 +181,7 @@ static bool parse_head(struct promela_parser *p, struct promela_stmt *stmt) {
   } else if (!parse_range(p, stmt, head)) {
     return false;
   } else if (stmt->kind == PROMELA_SELECT) {
-    head->choice = promela_select_choice(p, stmt);
+    head->choice = promela_select_choice(p, stmt, keyword);
   }
   return promela_expect(p, PROMELA_T_RPAREN, "after the range") && check_index(p, stmt) &&
          (stmt->kind != PROMELA_FOR_IN || check_collection(p, stmt));
