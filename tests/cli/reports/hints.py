@@ -208,6 +208,7 @@ def check_a_hint_says_what_helps_where_no_mark_does(t):
     for body, says in [
             ("do :: strongly fair select (done : 0 .. 1) od", "'if :: any (v : 0 .. 1) strongly fair done = v fi'"),
             ("bit v; do :: select (done : 0 .. 1) od", "(v2 : 0 .. 1) strongly fair done = v2 fi'"),
+            ("do :: select (done : x .. x | 1) od", "(v : first .. last where x <= v && v <= (x | 1))"),
             ("c!1; do :: c!0; c?done od", "line 4 needs an option for each"),
             ("chan d = [2] unordered of { bit, bit }; d!0,1; do :: d!0,0; d?x,done od",
              "strongly fair', and receive v in the field in which they differ."),

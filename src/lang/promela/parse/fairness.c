@@ -154,6 +154,11 @@ static const char *read_until(struct promela_parser *p, struct promela_lexer *le
   return NULL;
 }
 
+/* Adds parentheses if the text may have an operator that binds no more tightly than `<=`. */
+static const char *as_operand(struct promela_parser *p, const char *text) {
+  return strpbrk(text, "&|^<=>") == NULL ? text : arena_printf(p->tree, "(%s)", text);
+}
+
 /* The range of a select as that of the binder `v`, or NULL. Bounds that are not constant go
  * into a `where`, and the author must supply the range. */
 static const char *read_range(struct promela_parser *p, struct promela_lexer *lexer,
@@ -162,9 +167,9 @@ static const char *read_range(struct promela_parser *p, struct promela_lexer *le
     return read_until(p, lexer, PROMELA_T_RPAREN);
   const char *a = read_until(p, lexer, PROMELA_T_DOTS);
   const char *b = a == NULL ? NULL : read_until(p, lexer, PROMELA_T_RPAREN);
-  return b == NULL
-             ? NULL
-             : arena_printf(p->tree, "first .. last where %s <= %s && %s <= %s", a, v, v, b);
+  return b == NULL ? NULL
+                   : arena_printf(p->tree, "first .. last where %s <= %s && %s <= %s",
+                                  as_operand(p, a), v, v, as_operand(p, b));
 }
 
 static bool has_word(const char *text, const char *word) {
@@ -179,7 +184,7 @@ static bool has_word(const char *text, const char *word) {
 struct ts_choice *promela_select_choice(struct promela_parser *p,
                                         const struct promela_stmt *select,
                                         struct promela_position keyword) {
-  enum { MAX_VALUES = 256 }; /* a check with a condition for each of more is too slow */
+  enum { MAX_VALUES = 256 }; /* the time to check a family grows with its square */
   if (p->n_dry > 0)
     return NULL;
   struct ts_choice *choice = ARENA_NEW(p->arena, struct ts_choice);
