@@ -22,7 +22,6 @@
 #include "ir/fairness.h"
 #include "lang/promela/parse/ast_decl.h"
 #include "lang/promela/parse/ast_expr.h"
-#include "ts/fairness.h"
 
 #define PROMELA_MAX_DEPTH      500u
 #define PROMELA_MAX_DIMENSIONS 16u

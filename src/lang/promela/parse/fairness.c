@@ -7,6 +7,7 @@
 #include "lang/promela/parse/parser.h"
 
 #include "base/ascii.h"
+#include "ir/ir.h"
 #include "lang/promela/text/origin.h"
 
 #include <string.h>

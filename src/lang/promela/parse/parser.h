@@ -574,7 +574,9 @@ bool promela_check_steps(struct promela_parser *, const struct promela_expr *for
 /* ---- type.c ---- */
 
 bool promela_at_declaration(struct promela_parser *);
-bool promela_at_type(const struct promela_parser *);
+static inline bool promela_at_type(const struct promela_parser *p) {
+  return p->token.kind >= PROMELA_T_TYPE_BIT && p->token.kind <= PROMELA_T_TYPE_UNSIGNED;
+}
 bool promela_at_typedef_name(struct promela_parser *);
 struct promela_type promela_basic_type(enum promela_token_kind);
 /* Parses the optional `: NAME` after mtype and sets type->mtype. */

@@ -3,10 +3,6 @@
 
 #include <string.h>
 
-bool promela_at_type(const struct promela_parser *p) {
-  return p->token.kind >= PROMELA_T_TYPE_BIT && p->token.kind <= PROMELA_T_TYPE_UNSIGNED;
-}
-
 bool promela_at_typedef_name(struct promela_parser *p) {
   return promela_at(p, PROMELA_T_NAME) &&
          promela_intern(p, p->token.text, p->token.length)->structure != NULL;
