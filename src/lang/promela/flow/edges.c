@@ -7,7 +7,6 @@
 #include "lang/promela/flow/flow.h"
 
 #include "ir/ir.h"
-
 #include "lang/promela/parse/remark.h"
 
 #include <assert.h>
