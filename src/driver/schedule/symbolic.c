@@ -402,6 +402,8 @@ static void update(struct scheduler *sched) {
   }
   if (is_under_way(sched->sets) && sched->tasks->leader != NULL)
     share_with_leader(sched);
+  else if (is_under_way(sched->sets)) /* a leader lends for the work beside it alone */
+    sched->timing.returned_at = symbolic_progress(sched->sets->engine).sets.work;
   if (is_under_way(sched->sets) && has_own_core(sched->plan))
     go_on_beside(sched);
 }
