@@ -202,6 +202,7 @@ static void search_sets(struct job *job, struct attempt *a, const struct variant
   const bool has_shortest = answer->verdict == SYMBOLIC_FAILS && answer->paths.n == 0;
   if (has_shortest && answer->path.n_events < a->result.error.trail.n_events)
     take_path(a, v, answer->path);
+  /* The path lacks a last event that fails. */
   if (has_shortest && a->result.error.trail.n_events <= answer->path.n_events + 1)
     a->postponed.is_waiting = false;
   a->postponed.has_tried_sets = true;

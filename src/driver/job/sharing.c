@@ -100,7 +100,7 @@ static double seconds_to_test(const struct riders *r, uint32_t i, const uint8_t 
 
 /* The initial state stands for all. */
 bool sharing_release_slow(struct job_tasks *tasks, const struct attempt *a) {
-  static const double SLOW_SECONDS = 1e-5;
+  static const double SLOW_SECONDS = 2e-5;
   const struct riders *r = &a->riders;
   const struct search_stats *stats = &a->result.stats;
   struct budget *budget = tasks->plan->loaded->budget;

@@ -205,6 +205,13 @@ static bool may_try_reduced(const struct scheduler *sched, uint32_t task) {
          !is_known_large(sched->tasks, task);
 }
 
+/* A search whose open states have begun to dwindle is likely to end within its limit. */
+static bool is_widening(const struct attempt *suspended) {
+  enum { SLACK_PART = 50 };
+  const struct search_stats *stats = suspended != NULL ? &suspended->result.stats : NULL;
+  return stats != NULL && stats->open >= stats->peak.open - stats->peak.open / SLACK_PART;
+}
+
 /* There is no trial if compiling for it takes longer than the rest of the plain search. Once
  * one has succeeded, those of the other tasks follow their glances. The symbolic engine works
  * meanwhile, but its answers wait for the end of the plain search. */
@@ -222,7 +229,8 @@ static void try_reduced(struct scheduler *sched, uint32_t task) {
                                       .only_proves = true,
                                       .is_optional = true,
                                       .seconds = seconds_of(sched)};
-  if (tasks_is_pending(tasks, task) && !spent.has_ended && spent.stored >= states &&
+  if (tasks_is_pending(tasks, task) && spent.stored >= states &&
+      (sched->trial_cost > 0 || is_widening(*slot_of(tasks, task))) &&
       scale_threshold(compiling) < (EARLY_PART - 1) * cost) {
     sets_start_beside(sched);
     bounded_search(sched, request,

@@ -232,8 +232,8 @@ def check_suspended_searches_give_their_memory_back(t):
         words = ["m.pml", "-DN=1999", "--threads", threads, "--plan", "auto", "--store", "full"]
         ample, tight = t.check(*words, "--memory", "2G"), t.check(*words, "--memory", "100M")
         assert ample["verdict"] == "verified" and counts(tight) == counts(ample)
-        # The first search, the trial, the main one, three long probes and the short ones.
-        assert ample["totals"]["searches"] == 7 < tight["totals"]["searches"]
+        # The first search, the main one, three long probes and the short ones.
+        assert ample["totals"]["searches"] == 6 < tight["totals"]["searches"]
         assert threads == "2" or tight["memory"]["open"] == ample["memory"]["open"]
         assert totals(tight) == totals(t.check(*words, "--memory", "100M"))
 
