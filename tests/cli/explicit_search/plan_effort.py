@@ -156,7 +156,7 @@ def check_the_symbolic_engine_leaves_a_long_counter_to_a_faster_search(t):
 
 
 def check_a_large_model_has_one_first_stage(t):
-    """Reduction leaves a few states, so the first searches are nearly all of the work. The longest ends at the trial."""
+    """Reduction leaves a few states, so the first searches, up to the trial, are nearly all of the work."""
     scale(t)
     claims = "".join(f"ltl p{i} {{ [] <> (g < {i + 1}) }}\n" for i in range(8))
     t.file("m.pml", "byte g; active [20] proctype P() { byte x; x = 1; end: x == 2 }\n" + claims +

@@ -170,7 +170,8 @@ def check_an_atomic_sequence_does_not_prevent_a_set(t):
 def check_a_wide_select_gives_a_set_with_each_of_its_values(t):
     """The first has too many outcomes to list. The second ends at a multiple of the stride."""
     for low, high, more in (-5, 17000, 100), (0, 1024, 9), (700, 701, 5000):
-        t.file("m.pml", f"short x, y; initially {{ select (x : {low} .. {high}); select (y : 1 .. {more}); x % 7 != 3 }}\n"
+        t.file("m.pml", "short x, y;\n"
+               f"initially {{ select (x : {low} .. {high}); select (y : 1 .. {more}); x % 7 != 3 }}\n"
                f"active proctype P() {{ assert(x >= {low} && x <= {high}) }}\n")
         values = [x for x in range(low, high + 1) if x < 0 or x % 7 != 3]
         assert t.check("m.pml", "--engine", "symbolic")["states"]["initial"] == str(len(values) * more)

@@ -77,7 +77,8 @@ def check_counterexamples_are_shortened_after_the_verdicts(t):
 
 
 def check_a_pipe_gets_one_trail_which_is_short(t):
-    t.file("m.pml", "byte x, y; active proctype P() { do :: y = (y + 1) % 60 :: x = (x + 1) % 30 :: y == 1 -> y = 0 od }\n"
+    t.file("m.pml", "byte x, y; active proctype P() {\n"
+           "do :: y = (y + 1) % 60 :: x = (x + 1) % 30 :: y == 1 -> y = 0 od }\n"
            "ltl f { [] (x == 2 -> <> (y > 60)) }\nltl g { [] <> (x < 30) }\n")
     os.mkfifo(t.folder / "pipe")
     process = t.start("check", "m.pml", "--trail", "pipe")
@@ -94,7 +95,8 @@ def check_a_slow_formula_shares_no_search_under_a_time_limit(t):
            "do :: a = (a + 1) % 5 :: b = (b + 1) % 5 :: c = (c + 1) % 5 od }\nltl low { [] (a + b + c < 40) }\n"
            "ltl slow { [] forall (i : 0 .. 15, j : 0 .. 15, k : 0 .. 7) { (a + i) * (b + j) % (c + k + 1) < 100 } }\n")
     for words, shared in ([], [False, True, True]), (["--time", "3000"], [False, True, False]):
-        answer = t.check("m.pml", "--engine", "explicit", "--compiler", "none", "--no-audit", "--plan-after", "20", *words)
+        answer = t.check("m.pml", "--engine", "explicit", "--compiler", "none", "--no-audit", "--plan-after", "20",
+                         *words)
         assert [c["shared"] for c in answer["claims"]] == shared, answer["claims"]
 
 
