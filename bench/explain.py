@@ -4,7 +4,7 @@
     explain.py --cairn BUILD/cairn [--folder build/reports] [--tsv bench/results/reports.tsv]
 
 Each model of bench/explain is there twice: as Promela, for Cairn and Spin, and in Murphi's language, for Rumur. What
-each tool prints is saved in the folder, and the TSV file sums it up; `figures.py --tables` copies that into the manual.
+each tool prints is saved in the folder, and the TSV file sums it up; `figures.py --tables` copies that into bench/README.md.
 If a tool is not installed, nothing is written.
 """
 

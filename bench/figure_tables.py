@@ -304,9 +304,8 @@ def headlines(results: Results) -> str:
          *(f"{short(1000 * median(column(small, key)))} ms" for key in ("cairn_wall_s", "spin_wall_s"))],
         [f"[{len(proofs)} proofs on medium models]({PAGE}#the-automatic-plan), relative time on one core",
          1, short(geometric_mean(ratios(proofs, "spin_s", "plan_s")))],
-        [f"[{len(read)} checks of hard real models]({PAGE}#hard-models), decided within 60 s",
-         decided(read, "two"), decided(read, "pan")],
-        [f"{len(refused)} more, whose models Spin refuses", decided(refused, "two"), ""]])
+        [f"[{len(read) + len(refused)} checks of hard real models]({PAGE}#hard-models), decided within 60 s",
+         decided(read, "two") + decided(refused, "two"), f"{decided(read, 'pan')}; it cannot read {len(refused)}"]])
 
 
 TABLES: dict[str, Callable[[Results], str]] = {
@@ -323,6 +322,8 @@ def with_caption(name: str, results: Results) -> str:
     """A table, and the commits and benchmarks of `make figures` that it rests on."""
     results.heads_read.clear()
     text = TABLES[name](results)
+    if name == "headlines":  # each row links to a table that has them
+        return text
     by_commit: dict[str, list[str]] = {}
     for head in results.heads_read:
         by_commit.setdefault(head.split("; ")[1], []).append(head.partition(":")[0])

@@ -4,7 +4,7 @@
 #   make style          clang-format, cppcheck, flake8 and mypy
 #   make lint           clang-tidy on the files affected by changes since the commit in .ci/tidy-base
 #   make lint-all       cppcheck and clang-tidy on every file
-#   make lint-base      `make lint`, then records HEAD there
+#   make lint-base      `make lint` and the tests of a changed web page, then records HEAD there
 #   make sanitize       units, faults and other seeds under AddressSanitizer and UndefinedBehaviorSanitizer
 #   make race           the tests of threads under ThreadSanitizer
 #   make fuzz           every fuzz target for FUZZ_SECONDS over its corpus
@@ -36,7 +36,7 @@ lint-all: setup
 	@$(MAKE) --no-print-directory all
 	@tools/lint.py cppcheck-all; status=$$?; tools/lint.py tidy-all && exit $$status
 
-lint-base: lint
+lint-base: lint check-web-changes
 	@tools/lint.py cppcheck
 	@test -z "$$(git status --porcelain)" || { echo "Commit your changes first." >&2; exit 1; }
 	@git rev-parse HEAD >.ci/tidy-base

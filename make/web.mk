@@ -5,7 +5,7 @@
 #   make check-web      both, and its tests under Node.js and in Chromium
 #   make check-web-all  the same with more models, every example, and all of the 32-bit memory
 
-.PHONY: web lint-web check-web check-web-all
+.PHONY: web lint-web check-web check-web-all check-web-changes
 
 web/node_modules: web/package-lock.json
 	@command -v npm >/dev/null || { echo "make web needs Node.js 26 and npm; please install them." >&2; exit 1; }
@@ -24,6 +24,11 @@ check-web: setup lint-web web
 	@$(MAKE) --no-print-directory all
 	@scripts/web --lint
 	@cd web && npm run -s test
+
+# For .ci/run. Building the page takes minutes, so its tests run only if web/ differs from the last clean commit.
+check-web-changes:
+	@if git diff --quiet "$$(cat .ci/tidy-base)" -- web; then target=lint-web; else target=check-web; fi; \
+	  $(MAKE) --no-print-directory $$target
 
 check-web-all:
 	@CAIRN_WEB_ALL=1 $(MAKE) --no-print-directory check-web

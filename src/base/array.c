@@ -22,12 +22,12 @@ void *array_resize(struct budget *budget, enum budget_purpose purpose, void *old
     return budget_realloc(budget, purpose, old, old_bytes, bytes);
   if (old_bytes >= ARRAY_MAP)
     return budget_remap(budget, purpose, old, old_bytes, bytes, bytes >= BUDGET_HUGE);
-  void *new = budget_map(budget, purpose, bytes, bytes >= BUDGET_HUGE);
-  if (new &&old) {
-    memcpy(new, old, old_bytes);
+  void *mapped = budget_map(budget, purpose, bytes, bytes >= BUDGET_HUGE);
+  if (mapped && old) {
+    memcpy(mapped, old, old_bytes);
     budget_free(budget, purpose, old, old_bytes);
   }
-  return new;
+  return mapped;
 }
 
 void array_free(struct budget *budget, enum budget_purpose purpose, void *old, uint64_t bytes) {

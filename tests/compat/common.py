@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import zlib
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
@@ -61,11 +62,23 @@ def workspace(cairn):
         yield Workspace(cairn, Path(folder))
 
 
+def releases():
+    """The version of each folder of golden/ that holds a release, the oldest first."""
+    rows = [line.split() for line in (HERE / "releases.txt").read_text().splitlines() if not line.startswith("#")]
+    return {folder: tuple(map(int, version.split("."))) for folder, version in rows}
+
+
 def all_cases(every=1):
     for path in sorted(HERE.glob("golden/*/manifest.json")):
         for kind, entries in json.loads(path.read_text()).items():
             for name, case in list(entries.items())[::every]:
                 yield path.parent, kind, name, case
+
+
+def is_sampled(golden, name, every):
+    """Leaves out only cases of releases before the latest. Of any `every` successive ones, one runs each name."""
+    earlier = list(releases())[:-1]
+    return golden.name not in earlier or (zlib.crc32(name.encode()) + earlier.index(golden.name)) % every == 0
 
 
 def one_engine(arguments):

@@ -17,7 +17,7 @@ from pathlib import Path
 from cases import DECIDED
 from cases import NOW_VIOLATED
 from cases import VARIABLES
-from common import HERE, all_cases, claims, keys, one_engine, stored, summary, workspace
+from common import all_cases, claims, is_sampled, keys, one_engine, releases, stored, summary, workspace
 
 # Results of a release that were not justified. These searches merged statements unsoundly, so they are resumed
 # and then repeated with the remaining reductions. A search for a formula reported 0 deadlocks without counting.
@@ -60,8 +60,7 @@ CLAIMS_WITH_THREADS = {
 
 def is_since(golden, version):
     """True of the folder of a release that has this version or a later one."""
-    rows = [line.split() for line in (HERE / "releases.txt").read_text().splitlines()]
-    return any(row[0] == golden.name and tuple(map(int, row[1].split("."))) >= version for row in rows)
+    return releases().get(golden.name, ()) >= version
 
 
 def same(found, expected):
@@ -212,6 +211,7 @@ def main():
     parser.add_argument("--library", type=lambda path: Path(path).resolve(), help="libcairn.so")
     parser.add_argument("--no-mpi", action="store_true", help="all but */set/*, which need mpirun")
     parser.add_argument("--every", type=int, default=1, metavar="N", help="each Nth case of each release and kind")
+    parser.add_argument("--sample", type=int, default=1, metavar="N", help="one case in N of each older release")
     parser.add_argument("--turns", action="store_true", help="resume with or without the options, not both")
     parser.add_argument("pattern", nargs="?", default="*", help="RELEASE/KIND/NAME, with wildcards")
     options = parser.parse_args()
@@ -219,6 +219,8 @@ def main():
     for golden, kind, name, case in all_cases(options.every):
         label = f"{golden.name}/{kind}/{name}"
         if not fnmatch.fnmatch(label, options.pattern) or (kind == "set" and options.no_mpi):
+            continue
+        if not is_sampled(golden, name, options.sample):
             continue
         if kind == "client" and not options.library:
             print(f"SKIPPED {label}: needs --library")

@@ -111,7 +111,10 @@ def check_fairness_keeps_the_search_on_one_thread(t):
     t.file("stated.pml", CHAIN.replace("active", "active fair") + "ltl f { <> (x == N) }")
     for model in "premise.pml", "stated.pml":
         for words in ["--order", "bfs"], ["--cycles", "owcty"]:
-            t.check(model, "-D", "N=9", "--claim", "f", *words, "--threads", "2", "--no-parents")
+            answer = t.check(model, "-D", "N=9", "--claim", "f", *words, "--threads", "2", "--no-parents")
+            assert answer["parallel"] is None, (model, words, answer["parallel"])
+    answer = t.check("premise.pml", "-D", "N=9", "--ltl", "[] <> (x <= N)", "--order", "bfs", "--threads", "2")
+    assert answer["parallel"]["threads"] == 2
 
 
 def check_probes_keep_a_depth_first_algorithm(t):
