@@ -109,12 +109,11 @@ def check_a_process_that_a_reduced_set_skips_is_still_enabled(t):
 def check_fairness_keeps_the_search_on_one_thread(t):
     t.file("premise.pml", CHAIN + "ltl f { ([]<> (x % 2 == 0) && []<> (x % 2 == 1)) -> <> (x == N) }")
     t.file("stated.pml", CHAIN.replace("active", "active fair") + "ltl f { <> (x == N) }")
-    for model in "premise.pml", "stated.pml":
+    t.file("unfair.pml", CHAIN + "ltl f { [] <> (x <= N) }")
+    for model, threads in ("premise.pml", 1), ("stated.pml", 1), ("unfair.pml", 2):
         for words in ["--order", "bfs"], ["--cycles", "owcty"]:
             answer = t.check(model, "-D", "N=9", "--claim", "f", *words, "--threads", "2", "--no-parents")
-            assert answer["parallel"] is None, (model, words, answer["parallel"])
-    answer = t.check("premise.pml", "-D", "N=9", "--ltl", "[] <> (x <= N)", "--order", "bfs", "--threads", "2")
-    assert answer["parallel"]["threads"] == 2
+            assert (answer["parallel"] or {"threads": 1})["threads"] == threads, (model, words, answer["parallel"])
 
 
 def check_probes_keep_a_depth_first_algorithm(t):
