@@ -25,6 +25,7 @@ from pathlib import Path
 
 from changes import changed_lines, git
 
+FORMAT = "clang-format-22"
 TIDY = "clang-tidy-22"
 JOBS = os.cpu_count() or 1
 # The analyzer chases pointers through a large heap, which is faster in huge pages.
@@ -38,7 +39,7 @@ def c_files(root, kinds=(".c", ".h")):
 
 
 def check_format(root, _build):
-    command = ["clang-format", "--dry-run", "--Werror"] + [str(path) for path in c_files(root)]
+    command = [FORMAT, "--dry-run", "--Werror"] + [str(path) for path in c_files(root)]
     return subprocess.run(command, cwd=root).returncode
 
 
@@ -202,7 +203,7 @@ def check_tidy(root, build, everything=False):
     return 1 if failed else 0
 
 
-CHECKS = {"format": ("clang-format", check_format), "tidy": (TIDY, check_tidy),
+CHECKS = {"format": (FORMAT, check_format), "tidy": (TIDY, check_tidy),
           "tidy-all": (TIDY, lambda root, build: check_tidy(root, build, everything=True)),
           "cppcheck": ("cppcheck", check_cppcheck),
           "cppcheck-all": ("cppcheck", lambda root, build: check_cppcheck(root, build, everything=True))}

@@ -6,7 +6,7 @@ permissions:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    # Other versions of clang-format and cppcheck judge the code differently.
+    # Other versions of cppcheck judge the code differently.
     container:
       image: debian:12
       options: --init
