@@ -165,6 +165,8 @@ static void analyse_strict_copy(const struct ir_model *m, struct claim *claim) {
   analyse(m, strict);
   if (strict->closure != NULL)
     *strict = *strict->closure;
+  else
+    strict->is_strict_copy = true;
   strict->original = claim;
   claim->closure = strict->stutter_invariant ? strict : NULL;
 }

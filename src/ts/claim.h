@@ -154,6 +154,8 @@ struct claim {
    * no error with it proves this claim. Its errors prove nothing. */
   const struct claim *closure;
   const struct claim *original; /* the claim of which this is the closure; otherwise NULL */
+  /* Of a closure: it has the automaton of its original, but reads every atom in every state. */
+  bool is_strict_copy;
   /* The reductions must be those of a checkpoint of a format up to 19: stutter invariance is
    * only what the front end states, and cycles are cut by the numbers of the locations. */
   bool is_basic;
@@ -245,10 +247,9 @@ static inline bool claim_follows_all(const struct claim *claim) {
   return false;
 }
 
-/* True if counting steps can only change whether the claim raises a model error. Its closure
- * then differs from it only in reading every atom. */
+/* True if counting steps can only change whether the claim raises a model error. */
 static inline bool claim_counts_only_errors(const struct claim *claim) {
-  return claim->closure != NULL && claim->closure->edge == claim->edge;
+  return claim->closure != NULL && claim->closure->is_strict_copy;
 }
 
 /* The parts of claim_letter_at() for a state in which some atom has raised a model error: the

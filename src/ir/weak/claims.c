@@ -1,4 +1,22 @@
-/* claims.c - restricts the claims to the runs of the memory model. See claims.h. */
+/* claims.c - restricts the claims to the runs of the memory model. See claims.h.
+ *
+ * A claim accepts the runs that are errors. So that it accepts none which only the rewritten
+ * model has, it is replaced by a claim with one or both of these *restrictions*:
+ *
+ *   - It accepts a cycle only if every store arrives. The model has *phase* variables for this
+ *     (fairness.h), and a run is fair exactly if none stays 1 forever or 2 forever. So each
+ *     phase gives two *fairness conditions*, `phase != 1` and `phase != 2`, and every condition
+ *     must hold infinitely often.
+ *   - It stops at a *skip*: a step that commits several stores at once, where the memory model
+ *     commits them one by one. If a fence commits x = 1 and y = 1, the claim would miss the
+ *     state in which only x is 1. Stopping loses nothing, since the model also has the run in
+ *     which the two stores arrive just before the fence.
+ *
+ * Both need further atoms. The atoms of a claim are a contiguous range of the model's, so the
+ * restricted claim gets a new range:
+ *
+ *   copies of its own atoms | the fairness conditions | "a skip has happened"
+ */
 #include "ir/weak/claims.h"
 
 #include "ir/weak/build.h"
@@ -7,10 +25,26 @@
 
 #include <assert.h>
 
-/* ---- what a claim sees ---- */
+/* The values that a phase must not keep forever are 1 to BUSY_PHASES. */
+enum { BUSY_PHASES = 2 };
 
-/* False if the claim only tests single states, since each of those is reachable. Otherwise it
- * may notice a skipped state by its atoms, by counting, or through strong fairness. */
+struct restriction {
+  uint32_t first_atom;   /* of the new range */
+  uint32_t n_conditions; /* fairness conditions; 0 if fairness is not required */
+  bool stops_at_skip;
+};
+
+static uint32_t n_added_atoms(struct restriction how) {
+  return how.n_conditions + (how.stops_at_skip ? 1 : 0);
+}
+
+/* ---- the claims that a skip can mislead ---- */
+
+/* An invariant, a goal of --reachable and a condition for vacuity each test single states. A
+ * skip cannot mislead them, since the state after it is reachable in the memory model too. Any
+ * other claim may notice the missing states: by its atoms, by counting steps, or through strong
+ * fairness. So may an invariant that lacks an edge for some letter, and so cuts runs
+ * off. */
 static bool sees_commits(const struct claim *c) {
   const bool is_invariant = invariant_has_form(c) && invariant_is_complete(c);
   return c->goal == NULL && c->condition == NULL && !is_invariant;
@@ -25,118 +59,137 @@ bool weak_claims_see_commits(const struct weak *w) {
 
 /* ---- the restricted automaton ---- */
 
-/* The atoms of a restricted claim are its own, then the conditions, then has_skipped().
- */
-struct restriction {
-  uint32_t first_atom;
-  uint32_t n_conditions; /* each must hold infinitely often */
-  bool stops_at_skip;    /* no edge reads a state after skipped ones */
-};
+/* The fairness conditions are added as in the degeneralisation of a Büchi automaton. Each state
+ * of the claim is paired with a *level*, which says what the run awaits next. With one phase:
+ *
+ *   level 0: an accepting edge of the original claim
+ *   level 1: a state with phase != 1
+ *   level 2: a state with phase != 2
+ *
+ * An edge that passes the last level *completes a round*. It returns to level 0, and only such
+ * edges are accepting. Without fairness conditions, level 0 is the only one. */
 
-static uint32_t n_added_atoms(struct restriction how) {
-  return how.n_conditions + (how.stops_at_skip ? 1 : 0);
-}
+enum { AWAITS_MARK = 0, FIRST_CONDITION = 1 }; /* levels */
 
-/* State q of the claim becomes the states q * n_levels + level. At level 0 it waits for a mark
- * of the original, and at level i for condition i - 1. The edge that meets the last condition
- * is marked. */
 struct restriction_builder {
   struct arena *arena;
   const struct claim *original;
   uint32_t n_levels;
-  uint64_t forbidden; /* atoms that are false on every edge */
+  uint64_t skip_atom; /* the bit of "a skip has happened", if no edge may read that; or 0 */
   struct {
     struct claim_edge *at;
     uint32_t n, capacity;
   } edges;
 };
 
+/* The number of the restricted claim's state for a state of the original at a level. */
+static uint32_t state_at(const struct restriction_builder *r, uint32_t state, uint32_t level) {
+  return state * r->n_levels + level;
+}
+
+/* The bit of the atom that a level from FIRST_CONDITION on awaits. */
+static uint64_t condition_at(const struct restriction_builder *r, uint32_t level) {
+  return UINT64_C(1) << (r->original->n_atoms + level - FIRST_CONDITION);
+}
+
+/* Adds a copy of an original edge, which also requires the literals in `needed`. It leads from
+ * `level` to `next_level`, where n_levels stands for the level after the last. */
 static void add_edge(struct restriction_builder *r, const struct claim_edge *e, uint32_t level,
                      uint32_t next_level, struct claim_cube needed) {
+  const bool completes_round = next_level == r->n_levels;
   struct claim_cube *cube = ARENA_ARRAY(r->arena, e->n_cubes + 1, struct claim_cube);
   for (uint32_t i = 0; i < e->n_cubes; i++)
     cube[i] = (struct claim_cube){e->cube[i].positive | needed.positive,
-                                  e->cube[i].negative | needed.negative | r->forbidden};
+                                  e->cube[i].negative | needed.negative | r->skip_atom};
   struct claim_edge *copy = ARENA_PUSH(r->arena, &r->edges);
   *copy = *e;
-  copy->from = e->from * r->n_levels + level;
-  copy->to = e->to * r->n_levels + next_level % r->n_levels;
-  copy->marks = next_level == r->n_levels ? 1 : 0;
+  copy->from = state_at(r, e->from, level);
+  copy->to = state_at(r, e->to, completes_round ? AWAITS_MARK : next_level);
+  copy->marks = completes_round ? 1 : 0;
   copy->cube = cube;
 }
 
-/* An edge passes all the conditions that hold, so the level stays 0 while no store is delayed.
- * A transient state reads no new state of the system. */
+/* Adds the copies of an original edge that start at one level. A copy passes all the levels
+ * whose conditions hold, and ends at the first whose condition fails. So while no store is
+ * delayed, and all conditions hold, the claim stays at level 0 and the product gets no further
+ * states.
+ *
+ * An edge from a transient state (ts/claim.h) keeps its level, since it reads no new state of
+ * the system. */
 static void add_edges(struct restriction_builder *r, const struct claim_edge *e,
                       uint32_t level) {
   const struct claim *c = r->original;
-  const bool is_marked = c->n_marks == 0 || e->marks != 0;
+  const bool is_accepting = c->n_marks == 0 || e->marks != 0;
   const bool is_transient = c->first_transient != 0 && e->from >= c->first_transient;
-  struct claim_cube passed = {0, 0};
-  if (is_transient || (level == 0 && !is_marked)) {
-    add_edge(r, e, level, level, passed);
+  if (is_transient || (level == AWAITS_MARK && !is_accepting)) {
+    add_edge(r, e, level, level, (struct claim_cube){0});
     return;
   }
-  for (uint32_t next = level == 0 ? 1 : level; next < r->n_levels; next++) {
-    const uint64_t condition = UINT64_C(1) << (c->n_atoms + next - 1);
-    add_edge(r, e, level, next, (struct claim_cube){passed.positive, condition});
-    passed.positive |= condition;
+  uint64_t passed = 0;
+  for (uint32_t next = MAX_OF(level, FIRST_CONDITION); next < r->n_levels; next++) {
+    add_edge(r, e, level, next,
+             (struct claim_cube){.positive = passed, .negative = condition_at(r, next)});
+    passed |= condition_at(r, next);
   }
-  add_edge(r, e, level, r->n_levels, passed);
+  add_edge(r, e, level, r->n_levels, (struct claim_cube){.positive = passed});
 }
 
-static void repeat_by_level(struct arena *arena, struct claim *c, uint32_t n_levels) {
-  uint8_t *is_error = ARENA_ARRAY(arena, (size_t)c->n_states * n_levels, uint8_t);
+/* Gives `result` the states of all levels. At every level, a state is an error if the original
+ * one is, and reads the same atoms. */
+static void add_states(const struct restriction_builder *r, struct claim *result) {
+  const struct claim *c = r->original;
+  result->n_states = c->n_states * r->n_levels;
+  result->n_readings = c->n_readings * r->n_levels;
+  result->initial = state_at(r, c->initial, AWAITS_MARK);
+  result->first_transient = state_at(r, c->first_transient, AWAITS_MARK);
+  uint8_t *is_error = ARENA_ARRAY(r->arena, result->n_states, uint8_t);
   struct claim_reading *reading =
-      ARENA_ARRAY(arena, (size_t)c->n_readings * n_levels + 1, struct claim_reading);
-  for (uint32_t i = 0; c->is_error != NULL && i < c->n_states * n_levels; i++)
-    is_error[i] = c->is_error[i / n_levels];
-  for (uint32_t i = 0; i < c->n_readings * n_levels; i++) {
-    reading[i] = c->reading[i / n_levels];
-    reading[i].state = reading[i].state * n_levels + i % n_levels;
+      ARENA_ARRAY(r->arena, (size_t)result->n_readings + 1, struct claim_reading);
+  for (uint32_t i = 0; c->is_error != NULL && i < result->n_states; i++)
+    is_error[i] = c->is_error[i / r->n_levels];
+  for (uint32_t i = 0; i < result->n_readings; i++) {
+    reading[i] = c->reading[i / r->n_levels];
+    reading[i].state = state_at(r, reading[i].state, i % r->n_levels);
   }
-  c->is_error = c->is_error == NULL ? NULL : is_error;
-  c->reading = reading;
-  c->n_readings *= n_levels;
-  c->n_states *= n_levels;
-  c->initial *= n_levels;
-  c->first_transient *= n_levels;
+  result->is_error = c->is_error == NULL ? NULL : is_error;
+  result->reading = reading;
 }
 
+/* The restricted claim, over the atoms from add_atoms(). Its closure is not yet restricted. */
 static struct claim restricted(struct arena *arena, const struct claim *c,
                                struct restriction how) {
-  assert(c->n_pairs == 0);
+  assert(c->n_pairs == 0); /* the automaton includes its premises */
   struct restriction_builder r = {
-      .arena = arena, .original = c, .n_levels = how.n_conditions + 1};
+      .arena = arena, .original = c, .n_levels = FIRST_CONDITION + how.n_conditions};
   if (how.stops_at_skip)
-    r.forbidden = UINT64_C(1) << (c->n_atoms + how.n_conditions);
-  uint32_t *first = ARENA_ARRAY(arena, (size_t)c->n_states * r.n_levels + 1, uint32_t);
-  for (uint32_t state = 0; state < c->n_states * r.n_levels; state++) {
-    const uint32_t q = state / r.n_levels;
-    for (uint32_t i = c->first[q]; i < c->first[q + 1]; i++) {
-      struct claim_edge e = c->edge[i];
-      e.from = q;
-      add_edges(&r, &e, state % r.n_levels);
-    }
-    first[state + 1] = r.edges.n;
-  }
+    r.skip_atom = UINT64_C(1) << (c->n_atoms + how.n_conditions);
   struct claim result = *c;
-  repeat_by_level(arena, &result, r.n_levels);
+  add_states(&r, &result);
+  uint32_t *first = ARENA_ARRAY(arena, (size_t)result.n_states + 1, uint32_t);
+  for (uint32_t q = 0; q < c->n_states; q++)
+    for (uint32_t level = 0; level < r.n_levels; level++) {
+      for (uint32_t i = c->first[q]; i < c->first[q + 1]; i++) {
+        struct claim_edge e = c->edge[i];
+        e.from = q;
+        add_edges(&r, &e, level);
+      }
+      first[state_at(&r, q, level) + 1] = r.edges.n;
+    }
   result.edge = r.edges.n > 0 ? r.edges.at : c->edge;
   result.first = first;
   result.n_marks = 1;
   result.first_atom = how.first_atom;
   result.n_added_atoms = n_added_atoms(how);
   result.n_atoms += result.n_added_atoms;
-  result.generalised = NULL;
-  result.n_premises = 0; /* their atoms would see the states that are left out */
+  result.generalised = NULL; /* that automaton is not restricted */
+  result.n_premises = 0;     /* nor are these, which would read the states after a skip */
   result.whole = NULL;
   return result;
 }
 
 /* ---- all claims ---- */
 
-/* Not 0 in the states at which a claim that sees commits stops; NULL if there are none. */
+/* An expression that is not 0 in the state after a skip. NULL if the model records none. */
 static struct ir_expr *has_skipped(struct weak *w) {
   if (w->was_full != NULL && w->was_forced != NULL)
     return weak_binary(w, IR_OR, weak_element(w, w->was_full, 0),
@@ -146,7 +199,9 @@ static struct ir_expr *has_skipped(struct weak *w) {
   return weak_element(w, w->was_full != NULL ? w->was_full : w->was_forced, 0);
 }
 
-/* Where the claim stops, its own atoms are not evaluated, and so raise no model error. */
+/* Appends the claim's new range of atoms to the model's. If it stops at skips, its own atom `p`
+ * becomes `!has_skipped && p`, so that p cannot raise a model error in a state that the claim
+ * does not read. */
 static void add_atoms(struct weak *w, const struct claim *c, struct restriction how,
                       struct ir_variable *phases) {
   struct ir_model *m = w->model;
@@ -156,8 +211,8 @@ static void add_atoms(struct weak *w, const struct claim *c, struct restriction 
       atom.condition = weak_and(w, weak_with(w, IR_EQ, has_skipped(w), 0), atom.condition);
     *ARENA_PUSH(w->arena, &m->atoms) = atom;
   }
-  for (uint32_t i = 0; i < how.n_conditions / 2; i++)
-    for (uint32_t busy = 1; busy <= 2; busy++)
+  for (uint32_t i = 0; i < how.n_conditions / BUSY_PHASES; i++)
+    for (uint32_t busy = 1; busy <= BUSY_PHASES; busy++)
       ir_add_atom(m, "stores arrive", (struct span){0},
                   weak_with(w, IR_NE, weak_element(w, phases, i), busy));
   if (how.stops_at_skip)
@@ -165,29 +220,28 @@ static void add_atoms(struct weak *w, const struct claim *c, struct restriction 
                 weak_with(w, IR_NE, has_skipped(w), 0));
 }
 
-/* Neither restriction depends on repetitions of a run's states, so a claim that cannot count
- * steps remains so, and a closure remains one. */
+/* Restricts the claim, and its stutter closure (ts/claim.h) over the same atoms. Repeating a
+ * state of a run changes neither whether it is fair nor whether it has a skip. So a
+ * stutter-invariant claim stays so, and the restricted closure is a closure of the restricted
+ * claim. */
 static void restrict_claim(struct weak *w, struct claim *c, struct restriction how) {
-  const bool shares_edges = claim_counts_only_errors(c);
   *c = restricted(w->arena, c, how);
   if (c->closure == NULL)
     return;
   struct claim *closure = ARENA_NEW(w->arena, struct claim);
   *closure = restricted(w->arena, c->closure, how);
-  if (shares_edges) /* which is how claim_counts_only_errors() knows such a closure */
-    closure->edge = c->edge;
   c->closure = closure;
 }
 
-/* A violation without a cycle needs no fairness, since every finite run has a fair
- * continuation. */
+/* A claim that is violated only by finite runs needs no fairness conditions, since every finite
+ * run has a fair continuation. */
 bool weak_restrict_claims(struct weak *w, struct ir_variable *phases) {
-  enum { MAX_ATOMS = 64 };
+  enum { MAX_ATOMS = 64 }; /* the bits of a letter */
   for (uint32_t i = 0; i < w->model->claims.n; i++) {
     struct claim *c = &w->model->claims.at[i];
     const struct restriction how = {
         .first_atom = w->model->atoms.n,
-        .n_conditions = phases != NULL && c->has_cycles ? 2 * phases->length : 0,
+        .n_conditions = phases != NULL && c->has_cycles ? BUSY_PHASES * phases->length : 0,
         .stops_at_skip = has_skipped(w) != NULL && sees_commits(c)};
     if (n_added_atoms(how) == 0)
       continue;

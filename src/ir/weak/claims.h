@@ -15,9 +15,9 @@
  * their own. */
 bool weak_claims_see_commits(const struct weak *);
 
-/* Restricts the claims with cycles to the runs that are fair by all elements of `phases`, and
- * those that see commits to the states in which weak.was_full and weak.was_forced are 0. Any
- * variable may be NULL. False after an error. */
+/* Makes the claims with cycles accept only fair runs, and makes those that see commits stop
+ * where weak.was_full or weak.was_forced is set. `phases` is the array of the phases of all
+ * watches (fairness.h), or NULL if fairness is not needed. False after an error. */
 bool weak_restrict_claims(struct weak *, struct ir_variable *phases);
 
 #endif
