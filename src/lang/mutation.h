@@ -3,6 +3,10 @@
  * A *mutation* replaces one span of a file that the author wrote, and keeps all line numbers.
  * The model with that change is a *mutant*. A front end lists a mutation once for each *use* of
  * its span, of which a macro or an inline may have many.
+ *
+ * A *detector* is another change, which behaves like the mutant but raises a fault wherever
+ * that differs from the model. For `x = e` removed, it is `assert(x == (e))`. If the model with
+ * the detector is verified, the mutation has no effect.
  */
 #ifndef CAIRN_LANG_MUTATION_H
 #define CAIRN_LANG_MUTATION_H
@@ -20,16 +24,15 @@ enum mutation_kind {
   MUTATION_KINDS
 };
 
-/* How a guard changes when it loses an operand. */
+/* How a guard changes when it loses an operand. Negating the number reverses the direction.
+ * MUTATION_EITHER also stands for an operand that is not tested by a guard. */
 enum mutation_direction { MUTATION_STRONGER = -1, MUTATION_EITHER = 0, MUTATION_WEAKER = 1 };
 
 struct mutation {
   enum mutation_kind kind;
   struct span span;
-  const char *text; /* replaces the span */
-  /* A replacement of `detected` that behaves like the mutant, but raises a fault wherever that
-   * differs from the model; or NULL. */
-  const char *detector;
+  const char *text;     /* replaces the span */
+  const char *detector; /* replaces the span `detected`; NULL if there is no detector */
   struct span detected;
   struct span subject; /* the text that reports quote */
   struct span other; /* also quoted: the second statement of a swap, the operator of a drop, or
@@ -43,7 +46,7 @@ struct mutation {
   bool is_deterministic;             /* the atomic sequence around it is a d_step */
   bool changes_control; /* control flow changes beyond its edges' guards and effects */
   bool is_property;     /* this use is part of a property, so the span must not change */
-  bool is_incidental;   /* this use changes only if another one does, as in an initialiser */
+  bool is_incidental;   /* this use, as in an initialiser, is no reason to check the mutant */
   bool is_macro_call;
   struct mutation *next_use; /* set by mutation_select() */
 };
