@@ -54,9 +54,8 @@ enum range_kind { NO_RANGE, FAULTY_RANGE, OF_NUMBERS, OF_MESSAGES };
 
 /* What begins this many tokens ahead. */
 static enum range_kind range_ahead(struct promela_parser *p, uint32_t n_tokens) {
-  const struct promela_mark start = promela_mark(p);
+  const struct promela_mark start = promela_look_ahead(p);
   enum range_kind kind = NO_RANGE;
-  p->n_silent++;
   while (n_tokens-- > 0)
     promela_advance(p);
   if (!promela_take(p, PROMELA_T_NAME))
@@ -65,9 +64,7 @@ static enum range_kind range_ahead(struct promela_parser *p, uint32_t n_tokens) 
     kind = !promela_take(p, PROMELA_T_COLON) || finds_dots(p) ? OF_NUMBERS : FAULTY_RANGE;
   else if (finds_question(p))
     kind = OF_MESSAGES;
-  p->n_silent--;
-  promela_rewind(p, &start);
-  p->log.n = start.n_logged;
+  promela_go_back(p, &start);
   return kind;
 }
 
@@ -152,7 +149,7 @@ static const struct promela_expr *parse_bound(struct promela_parser *p, int64_t 
   int32_t value = 0;
   if (e == NULL)
     return NULL;
-  if (p->n_dry == 0 && !promela_evaluate_noting(e, &value, &p->model->misfit)) {
+  if (!promela_is_dry(p) && !promela_evaluate_noting(e, &value, &p->model->misfit)) {
     if (promela_error(p, promela_position_of(e), "the end of a range must be a constant"))
       promela_hint(p, LARGEST_RANGE);
     return NULL;
@@ -179,14 +176,11 @@ static const struct promela_token *count_active(struct promela_parser *p,
   if (word == end || word->kind == PROMELA_T_SEMICOLON)
     return NULL;
   if (t[1].kind == PROMELA_T_LBRACKET) {
-    const struct promela_mark back = promela_mark(p);
+    const struct promela_mark back = promela_look_ahead(p);
     bool is_name;
-    p->n_silent++;
     promela_read_tokens(p, t + 2, word);
     promela_parse_const(p, "the number of processes", &own, &is_name);
-    p->n_silent--;
-    promela_rewind(p, &back);
-    p->log.n = back.n_logged;
+    promela_go_back(p, &back);
   }
   *n += MIN_OF(MAX_OF(own, 0), 255);
   return word + 1;
@@ -306,6 +300,14 @@ struct unrolling {
   struct promela_expr *filter;       /* the messages of the enclosing ranges match; or NULL */
 };
 
+/* Returns to the end of a range, to read what follows for another value. */
+static void begin_copy(struct promela_parser *p, const struct unrolling *u,
+                       const struct promela_mark *after_range) {
+  promela_rewind(p, after_range);
+  if (!promela_is_dry(p))
+    p->log.n = MIN_OF(p->log.n, u->n_logged);
+}
+
 static const char *join_values(struct promela_parser *p, const struct promela_bound *bound,
                                const struct promela_bound *outer) {
   const char *before = bound->previous == outer ? "" : join_values(p, bound->previous, outer);
@@ -319,7 +321,7 @@ static const char *join_values(struct promela_parser *p, const struct promela_bo
 
 /* [where condition] ) body. A value that a constant `where` excludes has no body. */
 static bool parse_copy(struct promela_parser *p, const struct unrolling *u) {
-  struct promela_copy copy = {.is_dry = p->n_dry > 0};
+  struct promela_copy copy = {.is_dry = promela_is_dry(p)};
   int32_t value;
   if (promela_at_word(p, "where")) {
     promela_advance(p);
@@ -348,8 +350,8 @@ static bool parse_copy(struct promela_parser *p, const struct unrolling *u) {
 
 /* In an assertion, the test for vacuity reports it. */
 static void warn_if_empty(struct promela_parser *p, struct span span, struct range range) {
-  if (range.first <= range.last || !range.is_fixed || p->n_dry > 0 || p->model->no_suspects ||
-      p->in_assertion)
+  if (range.first <= range.last || !range.is_fixed || promela_is_dry(p) ||
+      p->model->no_suspects || p->in_assertion)
     return;
   diag_warning(p->diag, span, "this range has no values: it is %lld .. %lld",
                (long long)range.first, (long long)range.last);
@@ -365,7 +367,7 @@ static bool parse_rest(struct promela_parser *p, const struct unrolling *u) {
 
 static void note_name(struct promela_parser *p, const struct promela_name *name,
                       struct promela_position begin) {
-  if (p->observe != NULL && p->n_dry > 0 && p->n_silent == 0)
+  if (p->observe != NULL && promela_is_dry(p) && p->n_silent == 0)
     *ARENA_PUSH(p->arena, &p->binder_names) =
         (struct promela_declared_name){name->text, begin.span, promela_span_from(p, begin)};
 }
@@ -428,7 +430,7 @@ static bool parse_field(struct promela_parser *p, struct message *m) {
     struct promela_bound *bound = ARENA_NEW(p->tree, struct promela_bound);
     field->span = p->token.position.span;
     *bound = (struct promela_bound){
-        .call = p->token.position.call, .has_value = p->n_dry == 0, .argument = field};
+        .call = p->token.position.call, .has_value = !promela_is_dry(p), .argument = field};
     bound->name = parse_name(p, true);
     if (bound->name == NULL)
       return false;
@@ -497,10 +499,10 @@ static bool parse_channel(struct promela_parser *p, const struct unrolling *u,
   promela_advance(p);
   *m = (struct message){.channel = promela_share(p, e),
                         .declared = e->variable != NULL ? e->variable->channel : NULL};
-  m->capacity = p->n_dry > 0          ? 1
+  m->capacity = promela_is_dry(p)     ? 1
                 : m->declared != NULL ? m->declared->capacity
                                       : p->model->max_capacity;
-  if (p->n_dry == 0 && (e->variable == NULL || e->type.base != PROMELA_CHAN))
+  if (!promela_is_dry(p) && (e->variable == NULL || e->type.base != PROMELA_CHAN))
     promela_error(p, begin, "this is not a channel");
   else if (m->capacity == 0 && m->declared != NULL)
     promela_error(p, begin, "'%s' is a rendezvous channel, which holds no messages",
@@ -521,9 +523,7 @@ static bool parse_messages(struct promela_parser *p, const struct unrolling *u) 
   const uint32_t first = b->join(p, b->context, UINT32_MAX, 0);
   bool ok = true;
   for (uint32_t next = first; ok && m.position < m.capacity; m.position++) {
-    promela_rewind(p, &after);
-    if (p->n_dry == 0)
-      p->log.n = MIN_OF(p->log.n, u->n_logged);
+    begin_copy(p, u, &after);
     ok = parse_message(p, *u, m);
     next = b->join(p, b->context, next, 0);
   }
@@ -547,13 +547,13 @@ static bool parse_ranges(struct promela_parser *p, const struct unrolling *u) {
   if (name == NULL || !parse_range(p, &range) || !promela_nest(p))
     return false;
   warn_if_empty(p, promela_span_from(p, begin), range);
-  if (p->n_dry > 0)
+  if (promela_is_dry(p))
     range.last = range.first;
   else if (range.last - range.first >= PROMELA_MAX_TOKENS)
     return promela_refuse_size(p);
   struct promela_bound bound = {.name = name,
                                 .call = begin.call,
-                                .has_value = p->n_dry == 0,
+                                .has_value = !promela_is_dry(p),
                                 .is_of_statement = u->binder->is_statement};
   const struct promela_mark after = promela_mark(p);
   bool ok = true;
@@ -561,9 +561,7 @@ static bool parse_ranges(struct promela_parser *p, const struct unrolling *u) {
   for (int64_t value = range.first; ok && value <= range.last; value++) {
     bound.number = (int32_t)value;
     bound.is_wanted = true;
-    promela_rewind(p, &after);
-    if (p->n_dry == 0)
-      p->log.n = MIN_OF(p->log.n, u->n_logged);
+    begin_copy(p, u, &after);
     ok = parse_rest(p, u);
   }
   promela_pop_bound(p);
@@ -584,15 +582,14 @@ bool promela_unroll(struct promela_parser *p, const struct promela_binder *binde
   promela_begin_dry(p);
   bool ok = parse_ranges(p, &u) && diag_errors(p->diag) == n_errors;
   promela_end_dry(p);
-  if (ok && p->n_dry == 0) {
-    const struct promela_mark end = promela_mark(p);
+  if (ok && !promela_is_dry(p)) {
+    /* The tokens of an expression count once, and those of a statement for each copy. */
+    const struct promela_mark end =
+        binder->is_statement ? promela_mark(p) : promela_look_ahead(p);
     u.n_logged = p->log.n;
     promela_rewind(p, &start);
-    p->n_silent += binder->is_statement ? 0 : 1;
     ok = parse_ranges(p, &u) && diag_errors(p->diag) == n_errors;
-    p->n_silent -= binder->is_statement ? 0 : 1;
-    promela_rewind(p, &end);
-    p->log.n = MIN_OF(p->log.n, u.n_logged);
+    promela_go_back(p, &end);
   }
   promela_end_form(p, is_outermost);
   return ok || promela_stop(p);

@@ -61,7 +61,7 @@ struct promela_expr *promela_copy_expr(struct promela_parser *p, const struct pr
 struct promela_expr *promela_share(struct promela_parser *p, const struct promela_expr *e) {
   struct promela_expr *copy = promela_copy_expr(p, e);
   const bool is_path = e->kind == PROMELA_VARIABLE || e->kind == PROMELA_FIELD;
-  if (p->n_dry > 0 || e->kind == PROMELA_CONST || promela_is_temporal(e) ||
+  if (promela_is_dry(p) || e->kind == PROMELA_CONST || promela_is_temporal(e) ||
       (e->shared != NULL && e->shared->value->form == e->form))
     return copy;
   if (is_path && e->shared == NULL) {

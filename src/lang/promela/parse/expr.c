@@ -180,7 +180,7 @@ static struct promela_expr *new_binary(struct promela_parser *p, const struct bi
     return NULL;
   struct promela_expr *e = promela_new_expr(p, op->kind, promela_position_of(a));
   set_operands(e, a, b);
-  if (promela_is_chain(e) && !(is_equality(e) && p->n_dry > 0)) /* which knows no types */
+  if (promela_is_chain(e) && !(is_equality(e) && promela_is_dry(p))) /* which knows no types */
     comparison_report_chain(p->diag, p->model->is_tolerant, e->span, promela_operator(e), "&&");
   /* `random` is unused for AND and OR, so it records whether they contain a channel test. */
   e->random = is_logical && (has_channel_test(a) || has_channel_test(b));

@@ -87,7 +87,7 @@ struct ir_fairness *promela_parse_option_mark(struct promela_parser *p,
     return NULL;
   }
   struct ir_fairness *mark = promela_parse_fairness(p);
-  if (mark != NULL && p->n_dry == 0) {
+  if (mark != NULL && !promela_is_dry(p)) {
     mark->values = values_of(p, p->bound);
     mark->index = p->proctype->n_option_marks++;
   }
@@ -108,7 +108,7 @@ static bool is_taken(struct promela_parser *p, const char *word) {
 struct ts_choice *promela_option_choice(struct promela_parser *p,
                                         struct promela_option_head head,
                                         const struct ir_fairness *mark) {
-  if (p->n_dry > 0)
+  if (promela_is_dry(p))
     return NULL;
   const bool is_in_macro = head.spelled.source != NULL;
   const struct span sign = is_in_macro ? head.spelled : head.sign;
@@ -186,7 +186,7 @@ struct ts_choice *promela_select_choice(struct promela_parser *p,
                                         const struct promela_stmt *select,
                                         struct promela_position keyword) {
   enum { MAX_VALUES = 256 }; /* the time to check a family grows with its square */
-  if (p->n_dry > 0)
+  if (promela_is_dry(p))
     return NULL;
   struct ts_choice *choice = ARENA_NEW(p->arena, struct ts_choice);
   choice->kind = TS_CHOICE_OTHER;

@@ -140,7 +140,7 @@ struct call {
 /* Replaces a constant by its value, so that its uses cost nothing. */
 static struct promela_expr *folded(struct promela_parser *p, struct promela_expr *e) {
   int32_t value;
-  if (e->kind == PROMELA_CONST || p->n_dry > 0 ||
+  if (e->kind == PROMELA_CONST || promela_is_dry(p) ||
       !promela_evaluate_noting(e, &value, &p->model->misfit))
     return e;
   return promela_number(p, value, promela_position_of(e));
@@ -156,7 +156,7 @@ static bool add_argument(struct promela_parser *p, struct call *call, uint32_t i
       (struct promela_bound){.has_value = true,
                              .argument = e,
                              .n_tokens = promela_is_temporal(e) ? p->n_read - n_read : 0};
-  if (p->n_dry == 0 && strlen(call->text) < PROMELA_TEXT_WIDTH)
+  if (!promela_is_dry(p) && strlen(call->text) < PROMELA_TEXT_WIDTH)
     call->text = arena_printf(p->tree, "%s%s%s", call->text, i == 0 ? "(" : ", ",
                               promela_expr_text(p->tree, e));
   return true;
@@ -186,25 +186,22 @@ static bool parse_arguments(struct promela_parser *p, struct call *call) {
 /* Reads the body apart from the stream, which then goes on after the call. */
 static struct promela_expr *read_body(struct promela_parser *p, const struct call *call) {
   const struct promela_tokens *body = &call->let->body;
-  const struct promela_mark back = promela_mark(p);
+  const struct promela_mark back = promela_look_ahead(p);
   const bool in_sequence = p->in_sequence;
   p->in_sequence = false;
-  p->n_silent++;
   promela_read_tokens(p, body->at, body->at + body->n);
   struct promela_expr *e = parse_body(p, call->let, call->parameter);
   if (e != NULL && !promela_at(p, PROMELA_T_END))
     promela_error(p, p->token.position, "only a formula can have this operator");
-  p->n_silent--;
   p->in_sequence = in_sequence;
   if (p->panic) {
     promela_finish_notes(p);
     if (p->let != call->let)
       diag_add(p->diag, DIAG_NOTE, call->position.span, "in '%s', used here", call->let->name);
     promela_stop(p);
-    return NULL;
+    e = NULL;
   }
-  promela_rewind(p, &back);
-  p->log.n = back.n_logged;
+  promela_go_back(p, &back);
   return e;
 }
 
@@ -298,10 +295,10 @@ struct promela_expr *promela_parse_let_call(struct promela_parser *p, struct pro
   promela_advance(p);
   promela_begin_value(p);
   if (parse_arguments(p, &call))
-    e = p->n_dry > 0 ? promela_unknown(p, call.position, let->name) : result_of(p, &call);
+    e = promela_is_dry(p) ? promela_unknown(p, call.position, let->name) : result_of(p, &call);
   promela_end_value(p);
   promela_end_form(p, is_outermost);
-  if (e == NULL || p->n_dry > 0)
+  if (e == NULL || promela_is_dry(p))
     return e;
   *(promela_in_claim(p) || p->in_assertion ? &let->is_in_property : &let->is_in_process) = true;
   e = promela_with_form(p, e, IR_LET, call.text);

@@ -137,7 +137,7 @@ struct promela_grammar {
 /* A position in the stream, with the members of the parser that say so. */
 struct promela_mark {
   const struct promela_frame *frame;
-  uint32_t n_frames, parentheses, n_logged;
+  uint32_t n_frames, parentheses, n_logged, n_silent;
   struct promela_token token, held, ahead;
   bool has_held, has_ahead;
   enum promela_token_kind last, last_token, consumed;
@@ -182,14 +182,14 @@ struct promela_parser {
   void (*observe)(struct promela_parser *); /* called before a token is consumed; or NULL */
   void *observer;
   uint32_t n_consumed;
-  uint32_t n_silent;     /* unless 0, tokens are neither observed nor counted as consumed */
+  uint32_t n_silent;     /* the calls of promela_look_ahead() that have not gone back */
   struct arena *origins; /* as in promela_pp_options */
 
   /* binders and `let` */
   struct promela_token form;   /* the word of the outermost one; without a text if none */
   struct promela_bound *bound; /* the innermost bound name, or NULL */
   uint32_t n_bound_uses;
-  uint32_t n_dry; /* unless 0, the text is read only to find its end and errors */
+  uint32_t n_dry;                       /* the dry passes around the current token */
   bool had_no_remarks, had_no_suspects; /* the model's flags outside the dry passes */
   struct {
     struct promela_declared_name *at;
@@ -275,6 +275,10 @@ struct promela_mark promela_mark(struct promela_parser *);
 /* Goes back, or forward, to a mark, unless parsing has been abandoned. The log stays as it is.
  */
 void promela_rewind(struct promela_parser *, const struct promela_mark *);
+/* Around looking ahead: the tokens in between are neither observed nor counted as consumed, and
+ * promela_go_back() rewinds and takes them off the log. It also accepts a plain mark. */
+struct promela_mark promela_look_ahead(struct promela_parser *);
+void promela_go_back(struct promela_parser *, const struct promela_mark *);
 /* Reports that the model expands to too many tokens, and abandons parsing. Returns false. */
 bool promela_refuse_size(struct promela_parser *);
 
@@ -468,9 +472,13 @@ struct promela_expr *promela_share(struct promela_parser *, const struct promela
 /* Around a quantifier or the call of a `let`. Calls are shared within the outermost one. */
 void promela_begin_value(struct promela_parser *);
 void promela_end_value(struct promela_parser *);
-/* Around a dry pass, whose placeholders must draw no remarks. Passes nest. */
+/* Around a *dry pass*, which reads text only to find its end and its errors. Bound names are
+ * placeholders in it, and must draw no remarks. Passes nest. */
 void promela_begin_dry(struct promela_parser *);
 void promela_end_dry(struct promela_parser *);
+static inline bool promela_is_dry(const struct promela_parser *p) {
+  return p->n_dry > 0;
+}
 /* Records one reading of an assertion, or of a quantifier in one. It is vacuous if its binders
  * have no values in any reading. */
 void promela_note_asserted(struct promela_model *, struct span, bool has_values);

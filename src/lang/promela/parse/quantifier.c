@@ -181,7 +181,7 @@ struct promela_expr *promela_parse_quantifier(struct promela_parser *p,
   p->allow_struct = allows_struct;
   if (!ok)
     return NULL;
-  if (p->n_dry > 0)
+  if (promela_is_dry(p))
     return promela_unknown(p, begin, quantifiers[kind].word);
   struct promela_expr *e = promela_with_form(p, result_of(p, &q, begin), kind,
                                              promela_show_part(p, first, NULL).shown);

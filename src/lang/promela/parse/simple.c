@@ -68,7 +68,7 @@ static bool parse_assert(struct promela_parser *p, struct promela_stmt *stmt) {
   if (stmt->a == NULL)
     return false;
   stmt->text = logged_inside(p, begin);
-  promela_note_asserted(p->model, promela_span_from(p, word), p->n_dry == 0);
+  promela_note_asserted(p->model, promela_span_from(p, word), !promela_is_dry(p));
   return true;
 }
 

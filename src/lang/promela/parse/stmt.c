@@ -214,7 +214,7 @@ static bool promela_parse_select(struct promela_parser *p, struct promela_stmt *
   if (!parse_head(p, stmt))
     return false;
   promela_end_stmt(p, stmt);
-  const bool is_constant = p->n_dry == 0 && promela_fold_as_spin(stmt->a, &low) &&
+  const bool is_constant = !promela_is_dry(p) && promela_fold_as_spin(stmt->a, &low) &&
                            promela_fold_as_spin(stmt->b, &high);
   if (is_constant && low > high) {
     if (promela_error(p, promela_position_of(stmt->a), "there is no value from %d to %d", low,

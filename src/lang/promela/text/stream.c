@@ -43,6 +43,7 @@ struct promela_mark promela_mark(struct promela_parser *p) {
                                .n_frames = p->frames.n,
                                .parentheses = p->parentheses,
                                .n_logged = p->log.n,
+                               .n_silent = p->n_silent,
                                .token = p->token,
                                .held = p->held,
                                .ahead = p->ahead,
@@ -78,6 +79,18 @@ void promela_rewind(struct promela_parser *p, const struct promela_mark *mark) {
   p->last_span = mark->last_span;
   p->last_in_text = mark->last_in_text;
   p->last_place = mark->last_place;
+}
+
+struct promela_mark promela_look_ahead(struct promela_parser *p) {
+  const struct promela_mark mark = promela_mark(p);
+  p->n_silent++;
+  return mark;
+}
+
+void promela_go_back(struct promela_parser *p, const struct promela_mark *mark) {
+  promela_rewind(p, mark);
+  p->n_silent = mark->n_silent;
+  p->log.n = MIN_OF(p->log.n, mark->n_logged);
 }
 
 bool promela_refuse_size(struct promela_parser *p) {
