@@ -5,7 +5,7 @@
  * together. A binary search finds the first entry after which no two of those processes have
  * the same colour. Its text then suggests the cause. Nothing here affects a verdict.
  */
-#include "ir/symmetry/group.h"
+#include "ir/symmetry/obstacle.h"
 
 #include "ir/model/atomic.h"
 #include "ir/model/channel_family.h"
@@ -19,16 +19,6 @@ enum { MIN_COPY = 3 }; /* edges; smaller proctypes look alike by chance */
 
 enum { MAX_CONFLICTING = 3 }; /* items that are read beside the culprit */
 
-enum item_kind { ITEM_NODE, ITEM_SHOWN, ITEM_PROPERTY, ITEM_FAIRNESS, ITEM_CLAIM };
-
-/* For a node, `index` is the first of the similar processes, and it stands for all of them. */
-struct item {
-  enum item_kind kind;
-  uint32_t index, location;
-  const struct ir_edge *scan; /* with which the node counts an id or an index; or NULL */
-  bool is_in_conflict;        /* it is among those that together end the symmetry */
-};
-
 struct diagnosis {
   struct machine *machine;
   struct network *network;
@@ -36,11 +26,48 @@ struct diagnosis {
   uint32_t *size;   /* by leader: how many are */
   bool has_family;
   bool is_own; /* as in struct preserved */
-  struct {
-    struct item *at;
-    uint32_t n, capacity;
-  } item;
+  struct items item;
 };
+
+/* ---- the items that are not code ---- */
+
+void obstacle_list_properties(const struct network *n, struct preserved preserved,
+                              struct items *items) {
+  for (uint32_t i = 0; i < n->model->n_properties; i++)
+    *ARENA_PUSH(n->arena, items) = (struct item){.kind = ITEM_PROPERTY, .index = i};
+  for (uint32_t i = 0; i < n->model->claims.n; i++) {
+    if (preserved.has_claim[i] && preserved.is_own)
+      *ARENA_PUSH(n->arena, items) = (struct item){.kind = ITEM_FAIRNESS, .index = i};
+    if (preserved.has_claim[i])
+      *ARENA_PUSH(n->arena, items) = (struct item){.kind = ITEM_CLAIM, .index = i};
+  }
+}
+
+void obstacle_encode(struct encoding *e, struct item item, bool is_own) {
+  if (item.kind == ITEM_SHOWN)
+    encoding_add_shown(e);
+  if (item.kind == ITEM_PROPERTY)
+    encoding_add_property(e, &e->network->model->property[item.index]);
+  if (item.kind == ITEM_FAIRNESS)
+    encoding_add_fairness(e, item.index);
+  if (item.kind == ITEM_CLAIM)
+    (is_own ? encoding_add_own_claim : encoding_add_claim)(e, item.index);
+}
+
+struct ts_obstacle obstacle_blame(const struct ir_model *m, struct item item,
+                                  const char *what) {
+  if (item.kind == ITEM_SHOWN)
+    return (struct ts_obstacle){arena_printf(m->arena, "the shown values tell %s apart", what),
+                                {0}};
+  if (item.kind == ITEM_PROPERTY)
+    return (struct ts_obstacle){arena_printf(m->arena, "an invariant tells %s apart", what),
+                                ir_position(m->property[item.index].span)};
+  if (item.kind == ITEM_FAIRNESS)
+    return (struct ts_obstacle){arena_printf(m->arena, "fairness tells %s apart", what), {0}};
+  const struct claim *claim = &m->claims.at[item.index];
+  return (struct ts_obstacle){
+      arena_printf(m->arena, "%s tells %s apart", claim->description, what), claim->position};
+}
 
 /* ---- the search ---- */
 
@@ -52,7 +79,7 @@ static void add_nodes(struct diagnosis *d, uint32_t leader) {
       is_covered |= d->leader[i] == leader && n->actor[i].node[l].is_covered;
     if (is_covered)
       *ARENA_PUSH(n->arena, &d->item) =
-          (struct item){.kind = ITEM_NODE, .index = leader, .location = l};
+          (struct item){.kind = ITEM_CODE, .index = leader, .location = l};
   }
 }
 
@@ -78,7 +105,7 @@ static bool is_similar(const struct network *n, uint32_t a, uint32_t b) {
   return p->n_edges >= MIN_COPY;
 }
 
-static void list_items(struct diagnosis *d, const bool *has_claim) {
+static void list_items(struct diagnosis *d, struct preserved preserved) {
   const struct network *n = d->network;
   for (uint32_t i = 0; i < n->n_actors; i++) {
     while (!is_similar(n, i, d->leader[i]))
@@ -91,29 +118,16 @@ static void list_items(struct diagnosis *d, const bool *has_claim) {
         add_nodes(d, i);
   if (n->model->monitor != NULL)
     *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_SHOWN};
-  for (uint32_t i = 0; i < n->model->n_properties; i++)
-    *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_PROPERTY, .index = i};
-  for (uint32_t i = 0; i < n->model->claims.n; i++) {
-    if (has_claim[i] && d->is_own)
-      *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_FAIRNESS, .index = i};
-    if (has_claim[i])
-      *ARENA_PUSH(n->arena, &d->item) = (struct item){.kind = ITEM_CLAIM, .index = i};
-  }
+  obstacle_list_properties(n, preserved, &d->item);
 }
 
 static void encode_item(const struct diagnosis *d, struct encoding *e, struct item item) {
   const struct network *n = d->network;
-  for (uint32_t i = 0; i < n->n_actors && item.kind == ITEM_NODE; i++)
+  for (uint32_t i = 0; i < n->n_actors && item.kind == ITEM_CODE; i++)
     if (d->leader[i] == item.index && n->actor[i].node[item.location].is_covered)
       encoding_add_node(e, i, item.location);
-  if (item.kind == ITEM_SHOWN)
-    encoding_add_shown(e);
-  if (item.kind == ITEM_PROPERTY)
-    encoding_add_property(e, &n->model->property[item.index]);
-  if (item.kind == ITEM_FAIRNESS)
-    encoding_add_fairness(e, item.index);
-  if (item.kind == ITEM_CLAIM)
-    (d->is_own ? encoding_add_own_claim : encoding_add_claim)(e, item.index);
+  if (item.kind != ITEM_CODE)
+    obstacle_encode(e, item, d->is_own);
 }
 
 /* True if two similar processes have the same colour with only the first `count` items, and
@@ -521,7 +535,7 @@ static const struct ir_edge *scan_of(const struct reading *r, struct item item) 
 static void defer_scans(struct diagnosis *d, const struct reading *r) {
   struct item *scans = ARENA_ARRAY(d->network->arena, d->item.n + 1, struct item);
   uint32_t n_scans = 0, n = 0;
-  for (uint32_t i = 0; i < d->item.n && d->item.at[i].kind == ITEM_NODE; i++) {
+  for (uint32_t i = 0; i < d->item.n && d->item.at[i].kind == ITEM_CODE; i++) {
     struct item item = d->item.at[i];
     item.scan = scan_of(r, item);
     if (item.scan != NULL)
@@ -570,13 +584,12 @@ static struct ts_obstacle describe_node(struct diagnosis *d, struct reading r,
 
 struct ts_obstacle group_obstacle(struct machine *machine, struct preserved preserved) {
   struct network *n = machine->network;
-  const struct ir_model *m = n->model;
   struct diagnosis d = {.machine = machine,
                         .network = n,
                         .is_own = preserved.is_own,
                         .leader = ARENA_ARRAY(n->arena, n->n_actors, uint32_t),
                         .size = ARENA_ARRAY(n->arena, n->n_actors, uint32_t)};
-  list_items(&d, preserved.has_claim);
+  list_items(&d, preserved);
   if (!d.has_family)
     return (struct ts_obstacle){0};
   if (is_symmetric(&d, d.item.n))
@@ -587,17 +600,7 @@ struct ts_obstacle group_obstacle(struct machine *machine, struct preserved pres
   defer_scans(&d, &reading);
   const uint32_t culprit = find_culprit(&d);
   const struct item item = d.item.at[culprit];
-  if (item.kind == ITEM_NODE)
+  if (item.kind == ITEM_CODE)
     return describe_node(&d, reading, culprit);
-  if (item.kind == ITEM_SHOWN)
-    return (struct ts_obstacle){"the shown values tell the processes apart", {0}};
-  if (item.kind == ITEM_PROPERTY)
-    return (struct ts_obstacle){"an invariant tells the processes apart",
-                                ir_position(m->property[item.index].span)};
-  if (item.kind == ITEM_FAIRNESS)
-    return (struct ts_obstacle){"fairness tells the processes apart", {0}};
-  const struct claim *claim = &m->claims.at[item.index];
-  return (struct ts_obstacle){
-      arena_printf(m->arena, "%s tells the processes apart", claim->description),
-      claim->position};
+  return obstacle_blame(n->model, item, "the processes");
 }
