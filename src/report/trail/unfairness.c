@@ -63,7 +63,7 @@ static bool needs_strong(const struct cycle *cycle, const struct untaken_option 
   return o->enabled < cycle->length;
 }
 
-/* Moves a cut that source_squeeze() has made back to the end of a token. */
+/* Shortens a text of more than `width` bytes. It cuts after a token, and before any quote. */
 static const char *whole_tokens(const char *text, size_t width, struct arena *arena) {
   if (strlen(text) <= width)
     return text;
@@ -84,7 +84,7 @@ static const char *first_line(const struct ts_choice *c, struct arena *arena) {
     end += (uint32_t)strspn(text + end, blank);
     end = MIN_OF(c->text.end, end + (uint32_t)strcspn(text + end, "\r\n"));
     line = source_squeeze(
-        arena, (struct span){c->text.source, begin, end - (text[end - 1] == '\\')}, WIDTH);
+        arena, (struct span){c->text.source, begin, end - (text[end - 1] == '\\')}, SOURCE_MAX);
   }
   return whole_tokens(line, WIDTH, arena);
 }
