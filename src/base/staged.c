@@ -63,13 +63,16 @@ int staged_descriptor(const char *path) {
   return file;
 }
 
-static bool create_temporary(struct staged *s) {
+/* Drops the staged file if it fails. */
+static bool create_temporary(struct staged *s, mode_t mode) {
   for (int i = 0; i < MAX_NAMES; i++) {
     char name[NAME_MAX + 1];
     snprintf(name, sizeof name, ".%.200s.%ld-%d", source_base_name(s->target), (long)getpid(),
              i);
     char *path = sibling(s->target, name);
-    s->file = path == NULL ? -1 : open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+    s->file = path == NULL
+                  ? -1
+                  : openat(s->folder, path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
     if (s->file >= 0) {
       s->temporary = path;
       return true;
@@ -78,6 +81,7 @@ static bool create_temporary(struct staged *s) {
     if (errno != EEXIST)
       break;
   }
+  staged_drop(s);
   return false;
 }
 
@@ -96,7 +100,7 @@ bool staged_is_protected(const char *path) {
 
 bool staged_open(struct staged *s, const char *path) {
   struct stat old;
-  *s = (struct staged){.file = -1};
+  *s = (struct staged){.folder = AT_FDCWD, .file = -1};
   /* This also fails for a link that the kernel forbids this user to follow. */
   const bool exists = stat(path, &old) == 0;
   if (!exists && errno != ENOENT)
@@ -106,26 +110,27 @@ bool staged_open(struct staged *s, const char *path) {
     return false;
   }
   s->target = staged_resolve(path);
-  if (s->target == NULL)
+  if (s->target == NULL || !create_temporary(s, 0666))
     return false;
-  if (!create_temporary(s)) {
-    staged_drop(s);
-    return false;
-  }
   if (exists)
     copy_permissions(s->file, &old);
   return true;
 }
 
+bool staged_open_private(struct staged *s, int folder, const char *name) {
+  *s = (struct staged){.target = strdup(name), .folder = folder, .file = -1};
+  return s->target != NULL && create_temporary(s, 0600);
+}
+
 bool staged_commit(struct staged *s, bool durable) {
-  const bool done =
-      (!durable || system_sync(s->file) == 0) && rename(s->temporary, s->target) == 0;
+  const bool done = (!durable || system_sync(s->file) == 0) &&
+                    renameat(s->folder, s->temporary, s->folder, s->target) == 0;
   if (done) {
     free(s->temporary);
     s->temporary = NULL;
   }
   char *name = done && durable ? sibling(s->target, ".") : NULL;
-  const int folder = name == NULL ? -1 : open(name, O_RDONLY | O_CLOEXEC);
+  const int folder = name == NULL ? -1 : openat(s->folder, name, O_RDONLY | O_CLOEXEC);
   free(name);
   if (folder >= 0) {
     (void)fsync(folder);
@@ -140,7 +145,7 @@ void staged_drop(struct staged *s) {
   if (s->target != NULL && s->file >= 0)
     close(s->file);
   if (s->temporary != NULL)
-    unlink(s->temporary);
+    unlinkat(s->folder, s->temporary, 0);
   free(s->temporary);
   free(s->target);
   *s = (struct staged){.file = -1};

@@ -2,7 +2,7 @@
  *
  * Symbolic links to the target stay links, the target keeps its permissions, and no other
  * existing file is touched. A write-protected target is never replaced.
- * Functions that fail set errno.
+ * Until then, a file for NAME is called .NAME.PID-N. Functions that fail set errno.
  */
 #ifndef CAIRN_BASE_STAGED_H
 #define CAIRN_BASE_STAGED_H
@@ -10,6 +10,7 @@
 struct staged {
   char *target;    /* with links resolved; NULL if nothing is staged */
   char *temporary; /* the name under which it is written */
+  int folder;      /* both names are relative to this descriptor, or AT_FDCWD */
   int file;        /* the descriptor to write to */
 };
 
@@ -25,6 +26,9 @@ int staged_descriptor(const char *path);
 bool staged_is_protected(const char *path);
 
 bool staged_open(struct staged *, const char *path);
+/* For an open folder that belongs to the program. Unlike above, only the user may access the
+ * file, and it replaces whatever has that name, even a link. */
+bool staged_open_private(struct staged *, int folder, const char *name);
 
 /* Replaces the target, or leaves it as it was; either way nothing is staged afterwards.
  * `durable`: the contents and the name are flushed to the disk. */

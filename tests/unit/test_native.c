@@ -859,7 +859,7 @@ static void test_cache_bounded(void **state) {
   assert_int_equal(got(world, cache, (struct cache_key){{2, 0}}, 1000), 0);
   assert_int_equal(got(world, cache, (struct cache_key){{4, 0}}, 1000), 'a');
   /* What a killed run left, and a file of somebody's that is no business of ours. */
-  in_cache(world, ".new-1-2-3", path);
+  in_cache(world, ".00000000000000020000000000000001.so.1-0", path);
   close(open(path, O_CREAT | O_WRONLY, 0600));
   struct timespec old[2] = {{.tv_sec = 1000}, {.tv_sec = 1000}};
   utimensat(AT_FDCWD, path, old, 0);

@@ -6,16 +6,16 @@
  * content, so a torn or foreign file is never accepted. Files are opened first and checked
  * through their descriptor, and the caller gets the checked bytes, never a file name.
  *
- * A file is written under a temporary name, synced and renamed, so it appears atomically even
- * if several runs write it at once. Each use updates its modification time, and the oldest
+ * A file is staged (base/staged.h), so it appears atomically even if several runs write it at
+ * once. Each use updates its modification time, and the oldest
  * files are removed when the directory grows too large.
  */
 #include "native/compile/cache.h"
 
 #include "base/file.h"
+#include "base/staged.h"
 
 #include <dirent.h>
-#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
 #include <stdio.h>
@@ -31,7 +31,6 @@
 #define CACHE_OBJECT_BYTES  ((size_t)256 << 20)
 #define CACHE_NAME          48
 #define CACHE_SUFFIX        ".so"
-#define CACHE_TEMPORARY     ".new-"
 #define CACHE_STALE_SECONDS 3600
 
 struct cache {
@@ -168,20 +167,6 @@ static bool write_file(int fd, struct cache_key key, const struct text *object) 
          file_write(fd, &trailer, sizeof trailer) && fsync(fd) == 0;
 }
 
-/* Creates a file whose name no other run or thread uses. Returns its descriptor, or -1. */
-static int create_temporary(int folder, char name[CACHE_NAME]) {
-  struct timespec now;
-  clock_gettime(CLOCK_REALTIME, &now);
-  for (unsigned try = 0; try < 16; try++) {
-    snprintf(name, CACHE_NAME, CACHE_TEMPORARY "%ld-%09ld-%u", (long)getpid(), now.tv_nsec,
-             try);
-    int fd = openat(folder, name, O_WRONLY | O_CREAT | O_EXCL | O_NOFOLLOW | O_CLOEXEC, 0600);
-    if (fd >= 0 || errno != EEXIST)
-      return fd;
-  }
-  return -1;
-}
-
 struct sweep { /* result of a directory scan: the total size, and the oldest entry */
   uint64_t bytes;
   struct timespec oldest;
@@ -192,15 +177,17 @@ static bool older(const struct timespec *a, const struct timespec *b) {
   return a->tv_sec != b->tv_sec ? a->tv_sec < b->tv_sec : a->tv_nsec < b->tv_nsec;
 }
 
-/* True for the name of a cache entry: 32 hexadecimal digits and the suffix. */
-static bool is_entry(const char *name) {
-  return strspn(name, "0123456789abcdef") == 32 && strcmp(name + 32, CACHE_SUFFIX) == 0;
+/* True for 32 hexadecimal digits, the suffix, and then the character `next`. */
+static bool begins_with_entry(const char *name, char next) {
+  const size_t n = strlen(CACHE_SUFFIX);
+  return strspn(name, "0123456789abcdef") == 32 && strncmp(name + 32, CACHE_SUFFIX, n) == 0 &&
+         name[32 + n] == next;
 }
 
 static void scan_entry(const struct cache *cache, const char *name, struct sweep *sweep) {
   struct stat status;
-  bool temporary = strncmp(name, CACHE_TEMPORARY, strlen(CACHE_TEMPORARY)) == 0;
-  if ((!temporary && !is_entry(name)) ||
+  const bool temporary = name[0] == '.' && begins_with_entry(name + 1, '.');
+  if ((!temporary && !begins_with_entry(name, '\0')) ||
       fstatat(cache->folder, name, &status, AT_SYMLINK_NOFOLLOW) != 0)
     return;
   /* Left by a run that was killed. */
@@ -240,15 +227,12 @@ static void remove_oldest(const struct cache *cache, uint64_t max_bytes) {
 
 bool cache_put(struct cache *cache, struct cache_key key, const struct text *object,
                uint64_t max_bytes) {
-  char name[CACHE_NAME], temporary[CACHE_NAME];
+  char name[CACHE_NAME];
   name_of(key, name);
-  int fd = create_temporary(cache->folder, temporary);
-  if (fd < 0)
-    return false;
-  bool written = write_file(fd, key, object);
-  written = close(fd) == 0 && written;
-  if (!written || renameat(cache->folder, temporary, cache->folder, name) != 0) {
-    unlinkat(cache->folder, temporary, 0);
+  struct staged staged;
+  if (!staged_open_private(&staged, cache->folder, name) ||
+      !write_file(staged.file, key, object) || !staged_commit(&staged, false)) {
+    staged_drop(&staged);
     return false;
   }
   remove_oldest(cache, max_bytes);
