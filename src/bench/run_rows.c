@@ -14,11 +14,11 @@
 #include "base/clean.h"
 #include "base/exit_status.h"
 #include "base/file.h"
+#include "base/regex.h"
 #include "base/system/system.h"
 #include "driver/methods/methods.h"
 
 #include <errno.h>
-#include <regex.h>
 #include <signal.h>
 #include <stddef.h>
 #include <stdio.h>
@@ -190,21 +190,33 @@ static struct formula_value lookup_match(const struct formula_scope *scope, cons
   return formula_value_of(label, strlen(label));
 }
 
+/* The first line of a tool's output that the pattern matches, or NULL. If a match cannot be
+ * decided, *undecided says why. */
+static const char *find_line(struct regex *pattern, char *text, const char **undecided) {
+  for (char *end; *text != '\0'; text = *end == '\0' ? end : end + 1) {
+    end = text + strcspn(text, "\n");
+    const char line_end = *end;
+    *end = '\0';
+    const enum regex_result result = regex_match(pattern, text, 0, true);
+    *end = line_end;
+    if (result == REGEX_UNDECIDED)
+      *undecided = regex_failure(pattern);
+    if (result != REGEX_NO_MATCH)
+      return result == REGEX_MATCH ? text : NULL;
+  }
+  return NULL;
+}
+
 /* Applies a `figure` line to a tool's output. Its cells are a name, a regular expression whose
  * first group matches the number, and optionally a formula that converts it. False if it yields
  * no number. */
-static bool extract_stat(const struct plan_row *row, const struct suite_line *line,
-                         const char *text, double *number) {
-  regex_t regex;
-  regmatch_t match[2];
-  if (regcomp(&regex, line->cells.at[1].text, REG_EXTENDED | REG_NEWLINE) != 0)
+static bool extract_stat(const struct plan_row *row, const struct suite_line *line, char *text,
+                         double *number, const char **undecided) {
+  const char *found = find_line(line->pattern, text, undecided);
+  const struct regex_span group = regex_group(line->pattern, 1);
+  if (found == NULL || group.begin == REGEX_UNSET)
     return false;
-  bool found = regexec(&regex, text, 2, match, 0) == 0 && match[1].rm_so >= 0;
-  regfree(&regex);
-  if (!found)
-    return false;
-  struct formula_value v =
-      formula_value_of(text + match[1].rm_so, (size_t)(match[1].rm_eo - match[1].rm_so));
+  struct formula_value v = formula_value_of(found + group.begin, group.end - group.begin);
   struct found what = {row, v.number};
   struct formula_scope scope = {.lookup = lookup_match, .data = &what, .repeats = 1};
   if (v.kind == FORMULA_NUMBER && line->cells.n > 2)
@@ -216,7 +228,7 @@ static bool extract_stat(const struct plan_row *row, const struct suite_line *li
 /* The measurements that the suite's `figure` lines find in a tool's output, as JSON that the
  * caller frees. NULL or empty if the file cannot be read. */
 static char *run_output_stats(const struct suite *suite, const struct plan_row *row,
-                              const char *path) {
+                              const char *path, const char **undecided) {
   size_t length;
   char *text = run_output_read(path, &length);
   struct capture json = {0};
@@ -230,7 +242,7 @@ static char *run_output_stats(const struct suite *suite, const struct plan_row *
   for (uint32_t i = 0; i < suite->lines.n; i++) {
     double number;
     if (suite->lines.at[i].kind != SUITE_FIGURE ||
-        !extract_stat(row, &suite->lines.at[i], text, &number))
+        !extract_stat(row, &suite->lines.at[i], text, &number, undecided))
       continue;
     fprintf(out, "%s\"%s\": %.15g", comma, suite->lines.at[i].cells.at[0].text, number);
     comma = ", ";
@@ -402,12 +414,16 @@ static enum bench_status record(struct worker *w, const struct plan_row *row, st
                                 const struct launch_result *result, double load) {
   char message[BENCH_MESSAGE], what[120];
   size_t length;
-  bool good = is_good(row, result);
+  const char *undecided = NULL;
   char *stats = row->line->kind == SUITE_TOOL
-                    ? run_output_stats(w->job->plan->suite, row, p->out)
+                    ? run_output_stats(w->job->plan->suite, row, p->out, &undecided)
                     : run_output_read(p->json, &length);
+  const bool good = is_good(row, result) && undecided == NULL;
   if (good) {
     run_output_last_line(p->err, message, BENCH_LINE);
+  } else if (is_good(row, result)) {
+    snprintf(message, sizeof message, "%s; simplify the expression", undecided);
+    report_failure(w, "a figure's pattern cannot be matched", message);
   } else {
     run_output_failure(p->err, message, sizeof message);
     describe(w, result, what, sizeof what);

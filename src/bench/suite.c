@@ -7,7 +7,8 @@
 
 #include "bench/formula.h"
 
-#include <regex.h>
+#include "base/regex.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -77,18 +78,14 @@ static void check_name(struct parser *p, const struct suite_cell *cell) {
     diag_error(p->diag, cell->span, "'%.40s' is no name: letters, digits and _", cell->text);
 }
 
-static void check_pattern(struct parser *p, const struct suite_cell *cell) {
-  regex_t regex;
-  char why[200];
-  int status = regcomp(&regex, cell->text, REG_EXTENDED | REG_NEWLINE);
-  if (status != 0) {
-    regerror(status, &regex, why, sizeof why);
-    diag_error(p->diag, cell->span, "the pattern is wrong: %s", why);
-    return;
-  }
-  if (regex.re_nsub < 1)
+static struct regex *compile_pattern(struct parser *p, const struct suite_cell *cell) {
+  const char *why;
+  struct regex *regex = regex_compile(p->arena, cell->text, &why);
+  if (regex == NULL)
+    diag_error(p->diag, cell->span, "the pattern %s", why);
+  else if (regex_n_groups(regex) == 0)
     diag_error(p->diag, cell->span, "the pattern needs a group (…) around the number");
-  regfree(&regex);
+  return regex;
 }
 
 /* ---- settings ---- */
@@ -156,7 +153,7 @@ static void check_labels(struct parser *p, const struct suite_line *line, struct
     diag_error(p->diag, whole, "a chart needs x= and y=");
 }
 
-static void check_line(struct parser *p, const struct suite_line *line, struct span whole) {
+static void check_line(struct parser *p, struct suite_line *line, struct span whole) {
   const struct suite_cell *cell = line->cells.at;
   if (cell == NULL)
     return; /* every kind has a cell, but static analysers cannot tell */
@@ -170,7 +167,7 @@ static void check_line(struct parser *p, const struct suite_line *line, struct s
     break;
   case SUITE_FIGURE:
     check_name(p, cell);
-    check_pattern(p, cell + 1);
+    line->pattern = compile_pattern(p, cell + 1);
     if (line->cells.n > 2)
       check_formula(p, cell[2].text, cell[2].span);
     break;

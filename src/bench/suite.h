@@ -43,6 +43,7 @@ struct suite_line {
     struct suite_label *at;
     uint32_t n, capacity;
   } labels;
+  struct regex *pattern; /* of a `figure` line */
 };
 
 struct suite {

@@ -1,4 +1,5 @@
 /* browser.c - what the program in WebAssembly has in place of some commands, and for web/. */
+#include "cli/check/test_comments.h"
 #include "cli/command.h"
 #include "cli/mutate/campaign.h"
 #include "options/errors.h"
@@ -47,6 +48,11 @@ int command_mutate(const struct options *o) {
 
 int command_spin(const struct options *o) {
   return refuse(o);
+}
+
+const char *test_comments_read(struct arena *, const struct options *, const char *,
+                               struct children *) {
+  return "the browser has no 'cairn test': " SYSTEM_BROWSER_HINT;
 }
 
 /* The page has one field for the options of all commands. Given the words of a command line of

@@ -1,6 +1,6 @@
 # These commands need child processes, a compiler, Jansson, PCRE2 or the files of a real program.
 installed_only = is_browser ? files('browser.c') : files(
-  'bench.c',
+  'bench.c', 'check/test_comments.c',
   'conform/bindings.c', 'conform/conform.c', 'conform/cuts.c', 'conform/decide.c', 'conform/fields.c', 'conform/formats.c',
   'conform/keys.c', 'conform/level.c', 'conform/log.c', 'conform/match.c', 'conform/mismatch.c',
   'conform/only.c', 'conform/reading.c', 'conform/report.c', 'conform/split.c', 'conform/spool.c',
@@ -32,8 +32,8 @@ cli_lib = static_library('cli', installed_only, topics, files(
   'automaton.c', 'expand.c', 'graph.c',
   'check/batch.c', 'check/check.c', 'check/child.c',
   'check/mpi_launch.c', 'check/remote.c', 'check/serve.c', 'check/side_by_side.c',
-  'check/sizes.c', 'check/test_comments.c',
-  'common/expand.c', 'common/option_file.c', 'common/supervisor.c',
+  'check/sizes.c',
+  'common/expand.c', 'common/json_escapes.c', 'common/option_file.c', 'common/supervisor.c',
   'help/combinations.c', 'help/completion.c', 'help/groups.c', 'help/help.c', 'help/man_page.c', 'help/manual.c',
   'info/info.c', 'info/symmetry_info.c',
   'sim/events.c', 'sim/from_trail.c', 'sim/interactive.c', 'sim/output.c', 'sim/run.c', 'sim/sim.c',

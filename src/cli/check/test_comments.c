@@ -14,11 +14,12 @@
 
 #include "base/characters.h"
 #include "base/clean.h"
+#include "base/regex.h"
 #include "base/source.h"
 #include "lang/lang.h"
 
+#include <assert.h>
 #include <ctype.h>
-#include <regex.h>
 #include <string.h>
 #include <strings.h>
 
@@ -95,25 +96,22 @@ static bool is_continued(const char *end) {
   return end[0] == '-' && isalpha((unsigned char)end[1]);
 }
 
-/* True if a line has a variant of the marker before a colon, or begins a comment with one that
- * no prose follows. It first removes the unusual bytes from the line. */
-static bool is_nearly_check(char *line) {
+/* Matches a variant of the marker before a colon, and one that begins a comment and that no
+ * prose follows. */
 #define NEAR "c(airn|arin|iarn|air|arn)[-_:.[:blank:]]*(tests?|tset|tets|tes|tst)[[:blank:]]*"
-  static const char pattern[] = NEAR ":|cairn([-_ ]check)?:[[:blank:]]*--?[a-z]|"
-                                     "(^|[*#?!]|//|--)[[:blank:]]*" NEAR "([-=;*?]|expect|$)";
+static const char near_marker[] = "(?i)" NEAR ":|cairn([-_ ]check)?:[[:blank:]]*--?[a-z]|"
+                                  "(^|[*#?!]|//|--)[[:blank:]]*" NEAR "([-=;*?]|expect|$)";
 #undef NEAR
-  regex_t near;
+
+/* True if the line may match near_marker, once this has removed the unusual bytes from it. */
+static bool is_nearly_check(struct regex *near, char *line) {
   char *to = line;
   for (const char *c = line; *c != '\0'; c++)
     if (!is_unusual(*c))
       *to++ = *c;
   *to = '\0';
-  if ((strcasestr(line, "cair") == NULL && strcasestr(line, "test") == NULL) ||
-      regcomp(&near, pattern, REG_EXTENDED | REG_ICASE | REG_NOSUB) != 0)
-    return false;
-  const bool matches = regexec(&near, line, 0, NULL, 0) == 0;
-  regfree(&near);
-  return matches;
+  return (strcasestr(line, "cair") != NULL || strcasestr(line, "test") != NULL) &&
+         regex_match(near, line, 0, true) != REGEX_NO_MATCH;
 }
 
 /* Splits at blanks outside single and double quotes. False if a quote is not closed. */
@@ -324,6 +322,8 @@ const char *test_comments_read(struct arena *arena, const struct options *comman
                                const char *path, struct children *all) {
   struct arena *scratch = arena_open_nested(arena);
   const char *why = NULL;
+  struct regex *near = regex_compile(scratch, near_marker, &why);
+  assert(near != NULL);
   const struct source *source = source_read(scratch, path, &why);
   for (uint32_t i = 0; source != NULL && i < source->n_lines; i++) {
     const char *line = source->text + source->line[i], *at = line;
@@ -331,7 +331,8 @@ const char *test_comments_read(struct arena *arena, const struct options *comman
     bool has_near_miss = false;
     for (;;) {
       const struct marked next = find_marker(line, at, end);
-      has_near_miss |= is_nearly_check(arena_text(scratch, at, (size_t)(next.begin - at)));
+      has_near_miss |=
+          is_nearly_check(near, arena_text(scratch, at, (size_t)(next.begin - at)));
       if ((at = next.options) == NULL)
         break;
       const struct child check = {.label = label_of(arena, path, i),

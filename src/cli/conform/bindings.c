@@ -132,10 +132,10 @@ static bool assign(struct bindings *b, uint32_t *binding, uint32_t match, const 
  * TS_NONE.
  */
 static uint32_t find_match(const struct bindings *b, const char *line, size_t from,
-                           struct pattern_match *best) {
+                           struct regex_span *best) {
   uint32_t found = TS_NONE;
   for (uint32_t i = 0; i < b->expressions->n; i++) {
-    struct pattern_match m;
+    struct regex_span m;
     if (!pattern_find(b->expressions->at[i], line, from, &m))
       continue;
     if (found == TS_NONE || m.begin < best->begin ||
@@ -152,7 +152,7 @@ bool bindings_mark(struct bindings *b, const char *line, const char **text) {
   size_t from = 0;
   b->pattern.length = 0;
   for (;;) {
-    struct pattern_match m = {0};
+    struct regex_span m = {0};
     const uint32_t expression = find_match(b, line, from, &m);
     if (match != TS_NONE &&
         (isdigit((unsigned char)line[from]) || (expression != TS_NONE && m.begin == from))) {

@@ -1,6 +1,7 @@
 /* fields.c - parses the templates, and fills them from records. See fields.h. */
 #include "cli/conform/fields.h"
 
+#include "cli/common/json_escapes.h"
 #include "driver/lines/patterns.h"
 
 #include "base/diag.h"
@@ -186,32 +187,6 @@ static size_t string_length(const char *text) {
   return text[n] == '"' ? n + 1 : n;
 }
 
-/* The code of the escape \uXXXX at the start of a text, or -1. */
-static long escaped_code(const char *text) {
-  char digits[5] = "";
-  if (strncmp(text, "\\u", 2) != 0 || strspn(text + 2, "0123456789abcdefABCDEF") < 4)
-    return -1;
-  memcpy(digits, text + 2, 4);
-  return strtol(digits, NULL, 16);
-}
-
-/* Jansson would refuse a NUL and half a surrogate pair, so they become U+FFFD. */
-static void add_string(struct text *to, const char *text, size_t length) {
-  enum { ESCAPE = 6, HIGH = 0xd800, LOW = 0xdc00, HALF_MASK = ~0x3ff };
-  for (size_t i = 0, n; i < length; i += n) {
-    const long code = escaped_code(text + i), half = code & HALF_MASK;
-    const bool is_pair = half == HIGH && (escaped_code(text + i + ESCAPE) & HALF_MASK) == LOW;
-    if (is_pair || code >= 0)
-      n = is_pair ? 2 * ESCAPE : ESCAPE;
-    else
-      n = text[i] == '\\' && i + 1 < length ? 2 : 1;
-    if (!is_pair && (code == 0 || half == HIGH || half == LOW))
-      text_puts(to, "\\ufffd");
-    else
-      text_add(to, text + i, n);
-  }
-}
-
 /* If the line ends before the record's first brace is closed, makes a record of the members
  * that are whole, and returns true. */
 static bool close_record(struct text *to, const char *record) {
@@ -249,10 +224,7 @@ static void quote_numbers(struct text *to, const char *record) {
   for (size_t n; *record != '\0'; record += n) {
     n = *record == '"' ? string_length(record) : strcspn(record, "\"-0123456789NI");
     if (n > 0) {
-      if (*record == '"' && memchr(record, '\\', n) != NULL)
-        add_string(to, record, n);
-      else
-        text_add(to, record, n);
+      text_add(to, record, n);
       continue;
     }
     n = strspn(record, "+-.0123456789EeNaInfity");
@@ -358,6 +330,7 @@ static json_t *load(struct fields *f, const char *record, size_t flags) {
   quote_numbers(&f->quoted, record);
   if (f->quoted.failed)
     arena_fail(f->arena);
+  json_repair_escapes(f->quoted.at, f->quoted.length, false);
   json_t *value = json_loadb(f->quoted.at, f->quoted.length, flags, &f->error);
   if (value == NULL && json_error_code(&f->error) == json_error_out_of_memory)
     arena_fail(f->arena);

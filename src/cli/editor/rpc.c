@@ -1,6 +1,8 @@
 /* rpc.c - reads and writes framed JSON messages. See rpc.h. */
 #include "cli/editor/rpc.h"
 
+#include "cli/common/json_escapes.h"
+
 #include "base/bits.h"
 #include "base/file.h"
 #include "base/utf8.h"
@@ -96,27 +98,9 @@ static void discard(struct rpc *w) {
     w->begin = w->end - sizeof length_key;
 }
 
-/* 1 for the escape of a high surrogate, 2 for that of a low one, and else 0. */
-static int surrogate_at(const char *at, const char *end) {
-  if (end - at < 6 || at[0] != '\\' || at[1] != 'u' || (at[2] | ' ') != 'd' || at[3] == '\0')
-    return 0;
-  return strchr("89abAB", at[3]) != NULL ? 1 : strchr("cdefCDEF", at[3]) != NULL ? 2 : 0;
-}
-
-/* An editor's text may hold half of a character, which Jansson refuses. */
-static void replace_lone_surrogates(char *at, const char *end) {
-  while (at < end && (at = memchr(at, '\\', (size_t)(end - at))) != NULL) {
-    const int half = surrogate_at(at, end);
-    const bool is_pair = half == 1 && surrogate_at(at + 6, end) == 2;
-    if (half != 0 && !is_pair)
-      memcpy(at + 2, (char[]){'f', 'f', 'f', 'd'}, 4);
-    at += is_pair ? 12 : 2;
-  }
-}
-
 static enum rpc_result parse(struct rpc *w, size_t length, json_t **message) {
   json_error_t error;
-  replace_lone_surrogates(w->buffer + w->begin, w->buffer + w->begin + length);
+  json_repair_escapes(w->buffer + w->begin, length, true);
   *message = json_loadb(w->buffer + w->begin, length, JSON_ALLOW_NUL | JSON_DECODE_ANY, &error);
   w->begin += length;
   if (*message != NULL)

@@ -8,6 +8,7 @@
 
 #include "driver/load/loader.h"
 
+#include "base/regex.h"
 #include "base/text.h"
 
 enum { PATTERN_WORD_BYTES = 32 }; /* pattern_may_match() divides a longer word */
@@ -15,10 +16,6 @@ enum { PATTERN_WORD_BYTES = 32 }; /* pattern_may_match() divides a longer word *
 struct patterns {
   struct pattern **at;
   uint32_t n, capacity;
-};
-
-struct pattern_match {
-  size_t begin, end;
 };
 
 /* NULL after a message. It is closed with the model's arena. */
@@ -37,7 +34,7 @@ bool pattern_may_match(const struct pattern *,
 /* The first match that is not empty, from an offset on; anchors see the text before that too.
  * The calls for a line begin with the offset 0, which then grows. The pattern remembers its
  * next match, and must not be used otherwise between them. */
-bool pattern_find(struct pattern *, const char *line, size_t from, struct pattern_match *);
+bool pattern_find(struct pattern *, const char *line, size_t from, struct regex_span *);
 /* Removes all matches from the line. */
 void pattern_remove(struct pattern *, char *line);
 /* Prepares for pattern_extract(). False, after a message, if that could not tell keys apart. */

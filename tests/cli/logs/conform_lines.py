@@ -167,36 +167,26 @@ def check_a_record_that_is_cut_off(t):
 def check_patterns(t):
     lazy = [sample(t, "lazy-pattern-printer." + end) for end in ("pml", "log")]
     assert verdict(t, *lazy, "--ignore", r"\[.*?\]") == ("mismatch", 2)
-    posix = [("ab|a", "abc", "c"), ("a|ab", "acb", "cb"), (r"[\\.]", r"a\b.c", "abc"), ("x*", "axb", "ab"),
+    plain = [("ab|a", "abc", "c"), ("a|ab", "acb", "cb"), (r"[\\.]", r"a\b.c", "abc"), ("x*", "axb", "ab"),
              ("[[:digit:]+?]|b", "1abc", "ac"), ("^[^ ]+ ", "\u00e9a b", "b"), (r"(a)\1", "aab", "b")]
     perl = [(r"\d+", "d12", "d"), ("(?i)A", "ab", "b"), ("(?<=a).", "aaab", "a"), (r"^\w", "\u00e9ab", "ab"),
             (r"\[[^\]]*\]", "[a]b[c]", "b"), ("a.{1,3}?", "abcd", "cd"), (r"\s*", "a b", "ab"),
             (r"n=\K\d", "n=1", "n="), (r"\ba.+?\b", "ba ab-c", "ba -c"), ("(?:)a|ab", "abc", "bc"),
             (r"(?:)[\.]", r"\.", "\\")]
-    for pattern, line, rest in posix + perl:
+    for pattern, line, rest in plain + perl:
         assert conform(t, DOOR, line + "\n", "--ignore", pattern)["compared"] == rest, pattern
     assert verdict(t, one(r'printf("n=3 7\n")'), "n=99 7\n", "--bind", r"(?<=n=)\d+") == YES
 
 
-def check_patterns_that_posix_reads_differently_are_refused(t):
-    words = ["conform", t.file("m.pml", DOOR), "a.log"]
-    for pattern, line in [("a|ab", "abc"), ("[*?]|a|ab", "?abc"), (r"\*?a|ab", "abc"), ("ab?(bc)?", "abc"),
-                          (r"[\.]", "a"), (r"[\]", "a"), ("a{,2}", "a"), ("^.{2}", "\u00e9ab"),
-                          ("[[:alpha:]]+", "a\u00e9")]:
-        t.file("a.log", line + "\n")
-        for option in "--ignore", "--bind":
-            t.error(*words, option, pattern, says="is ambiguous")
-    t.file("a.log", "tx12 opened\n")
-    t.error(*words, "--split", "tx[0-9]|tx[0-9]+", says="is ambiguous")
-    t.error(*words, "--split", "tx(|1)([0-9]*)", says="is ambiguous")
-    t.file("a.log", "opened\n")
-    t.run(*words, "--only", "open|opened")
-
-
-def check_alternatives_before_a_back_reference_are_refused(t):
-    words = ["conform", t.file("m.pml", DOOR), t.file("a.log", "ab opened\n"), "--ignore"]
-    t.error(*words, r"^(a|ab)\1? ?", says="is ambiguous")
-    t.run(*words, r"(?:)^(ab|a)\1? ?")
+def check_patterns_that_posix_reads_differently_have_perls_meaning(t):
+    for pattern, line, rest in [(r"^[0-9:\-]+", r"1-2:3\a", r"\a"), ("a|ab", "abc", "bc"), ("ab?(bc)?", "abc", "c"),
+                                (r"[\.]", r"\.", "\\"), ("^.{2}", "\u00e9ab", "b"), ("[[:alpha:]]+", "a\u00e91", "1"),
+                                (r"^(a|ab)\1?", "abc", "bc"), (r"[\]\<{,2}]", "a]<{b", "ab")]:
+        assert conform(t, DOOR, line + "\n", "--ignore", pattern)["compared"] == rest, pattern
+    log = "tx12 opened\ntx13 closed\n"
+    for pattern, keys in ("tx[0-9]|tx[0-9]+", 1), ("tx[0-9]+|tx[0-9]", 2), ("tx(|1)([0-9]*)", 2):
+        assert conform(t, DOOR, log, "--ignore", r"^tx\d+", "--split", pattern)["keys"] == keys, pattern
+    t.error("conform", t.file("m.pml", DOOR), t.file("a.log", log), "--ignore", r"[\]", says="no regular expression")
 
 
 @large
@@ -356,7 +346,8 @@ def check_a_pattern_may_need_less_than_it_spells(t):
     patterns = ["WARN|INFO", "^(WARN|INFO)", "^IN(?:X|FO)", "^IN(X|)FO", "INX?FO", "INX*FO", "INX{0,2}FO", "IN{1}FO",
                 "IN(XY)?FO", "I.FO", "I[NX]FO", r"I\wFO", r"\bINFO\b", "^^INFO", "^(^INFO)", "(?i)info",
                 r"\x49NFO", r"\111NFO", r"\QIN\EFO", r"I[\]XN]FO", "I[]XN]FO", "INFO(*ACCEPT)X", "IN(?#X)FO",
-                "(?x)IN FO #X", r"X\)|INFO", "INFO(?!X)", r"INX\E?FO"]
+                "(?x)IN FO #X", r"X\)|INFO", "INFO(?!X)", r"INX\E?FO", r"I[\\N]FO", r"I[N\]]FO",
+                r"I[[:upper:]\]]FO", "I[[N]FO", "[[:<:]]INFO", "I[^[:^alpha:]]FO"]
     for only in patterns:
         found = verdict(t, after_a_line(r'printf("INFO %d\n", 1)'), "INFO a\n", "--only", only, "--ignore", "^[A-Z]+")
         assert found == ("mismatch", 1), (only, found)

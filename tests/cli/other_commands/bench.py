@@ -116,6 +116,17 @@ def check_bench_interrupted(t):
         assert keys == ["round/dfs"], keys
 
 
+def check_bench_figures_come_from_single_lines(t):
+    t.file("m.dve", ROUND)
+    t.file("out.txt", "7\nstates\n12 states\nevents: 34\n56 states\n" + "a" * 60 + "b")
+    head = "model\tround\tm.dve\ntool\tcat\t-\tcat " + str(t.folder / "out.txt") + "\n"
+    t.file("s.tsv", head + "figure\tn\t(\\d+)[^0-9]+states\nfigure\te\t^events: (\\d+)$\nfigure\tx\tstates|(1)\n")
+    t.run("bench", "s.tsv")
+    assert json.loads((t.folder / "s.jsonl").read_text())["figures"] == {"n": 12, "e": 34}
+    t.file("s.tsv", head + "figure\tn\t^(a|aa)+$\n")
+    assert "a figure's pattern cannot be matched" in t.run("bench", "s.tsv", status=1).stderr
+
+
 @large
 def check_bench_failing_rows(t):
     t.file("m.dve", ROUND)
@@ -173,7 +184,8 @@ def check_bench_mistakes_in_suites(t):
             ("set\trepeat\t0\n", "1:12", "no number from 1 to 1000"),
             ("set\tmemory\t3X\n", "1:12", "no size such as 512M"),
             ("set\trepeats\t3\n", "1:5", "did you mean 'repeat'?"),
-            ("figure\tn\t([0-9\n", "1:10", "the pattern is wrong"),
+            ("figure\tn\t([0-9\n", "1:10", "the pattern is no regular expression"),
+            ("figure\tn\t\\<([0-9]+)\n", "1:10", "the pattern is ambiguous"),
             ("figure\tn\tx\n", "1:10", "the pattern needs a group"),
             ("expect\t(events == 3\n", "1:20", "a closing parenthesis is missing"),
             ("table\tT\tshow=n:=1 +\n", "1:20", "something is missing at the end"),
