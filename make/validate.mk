@@ -130,7 +130,7 @@ symbolic: all
 	@$(IN_FILES) own cases --stress collect,retrace
 	@$(IN_FILES) reference --stress ranges --most 100000 --explicit 100000 --seconds 3
 	@$(IN_FILES) reference --stress sets --most 100000 --explicit 100000 --seconds 3
-	@$(IN_FILES) own reference --stress hide,zero --most 100000 --explicit 100000 --seconds 3
+	@$(IN_FILES) own reference --stress hide --most 100000 --explicit 100000 --seconds 3
 	@$(IN_FILES) reference ltsmin --seconds 30 --explicit 1000000
 	@tests/ltl/beem.py --cairn build/cairn --engine symbolic
 

@@ -96,7 +96,6 @@ struct search_sets {
   bool is_shortest; /* the counterexample */
   double log2;      /* the logarithm of the number of states */
   uint32_t order, reorderings, levels;
-  uint32_t zeroed; /* cells that are set to 0 while they are dead (symbolic/dead_rules.h) */
   uint64_t nodes, made; /* nodes in the set of states; nodes made under this order */
   uint64_t paths;       /* paths that were learned */
   uint64_t collections, bytes, work;

@@ -53,13 +53,13 @@ struct stepper_path {
   bool (*transfer)(struct stepper_path *, uint32_t cell, const int32_t *message, bool is_first);
   bool *failed_assertion; /* if not NULL, a failed assertion sets it, and the path goes on */
   bool wants_inner_state; /* the path asks to end at the next one */
-  /* NULL, or how the stepper copies a value without looking at it. Where it does depend on a
-   * datum with an origin, it calls resolve() or one of the next group. */
+  /* The rest is NULL unless the path hides cells. With get() and put(), the stepper copies a
+   * value without looking at it. Where it does depend on a datum with an origin, it calls
+   * resolve(), combine() or compare(). */
   struct stepper_datum (*get)(struct stepper_path *, uint32_t cell);
   void (*put)(struct stepper_path *, uint32_t cell, struct stepper_datum);
   int32_t (*resolve)(struct stepper_path *, struct stepper_datum);
-  /* NULL if get() always knows the value. Otherwise it does so except for the cells that the
-   * path hides, to which the stepper never adds. */
+  /* get() knows the values of all other cells. The stepper never adds to a hidden one. */
   bool (*hides)(const struct stepper_path *, uint32_t cell);
   /* The result of an operation, which lies in this range. */
   struct stepper_datum (*combine)(struct stepper_path *, uint32_t operation,

@@ -76,17 +76,17 @@ def check_the_audit_catches_a_wrong_coarse_run(t):
         assert "abstraction" in answer["audit"]["switched_off"], (fault, said)
 
 
-def check_the_audit_catches_wrong_hiding_and_zeroing(t):
+def check_the_audit_catches_wrong_hiding(t):
     data = """byte now, due, item; bit used;
     active proctype Tick() { do :: now < 9 -> now++ :: due = now + 1 :: now > due -> now = 0 od }
     active proctype Use() { do :: d_step { used = 1; item = now } :: d_step { used && item < 99 -> used = 0 } od }"""
-    for words, (fault, model, options) in itertools.product(("hide", "zero"), [CASES[0], CASES[2], CASES[3]]):
-        t.environment.update(CAIRN_FAULT=fault, CAIRN_SYMBOLIC=words)
+    for fault, model, options in CASES[0], CASES[2], CASES[3]:
+        t.environment.update(CAIRN_FAULT=fault, CAIRN_SYMBOLIC="hide")
         options = [t.file("m.pml", model + data), "--engine", "symbolic", "--no-deadlock", *options]
         answer, _ = check(t, *options, "--no-audit", status=0)
-        assert answer["abstraction"]["hidden"] if words == "hide" else answer["sets"]["zeroed"], (words, fault)
+        assert answer["abstraction"]["hidden"], fault
         answer, said = check(t, *options, status=1)
-        assert answer["audit"]["switched_off"], (words, fault, said)
+        assert answer["audit"]["switched_off"], (fault, said)
 
 
 def check_a_spurious_error_leaves_nothing_verified(t):
@@ -114,7 +114,7 @@ def run_short_of_memory(t, refusal, words, expected):
     assert len(verdicts(answer)) == len(verdicts(expected)) or verdicts(answer) == ["inconclusive"], (refusal, answer)
     for found, right in zip(verdicts(answer), verdicts(expected)):
         assert found == right or (found == "inconclusive" and "memory" in done.stdout), (refusal, found, right)
-    if answer["verdict"] == "verified" and not expected["abstraction"] and not expected["sets"]["zeroed"]:
+    if answer["verdict"] == "verified" and not expected["abstraction"]:
         for key in "unreached", "deadlocks":
             assert answer[key] == expected[key], (refusal, key, answer[key])
         assert answer["states"]["stored"] == expected["states"]["stored"], (refusal, answer["states"])
@@ -143,13 +143,12 @@ def check_failing_allocations_in_a_coarse_run(t):
     refuse_each_allocation(t, "m.pml", "--engine", "symbolic", "--no-deadlock", status=0)
 
 
-def check_failing_allocations_in_hiding_and_zeroing(t):
+def check_failing_allocations_in_hiding(t):
     t.file("m.pml", """byte item; bit used;
     active proctype P() { do :: d_step { used = 1; item = 1 } :: d_step { used = 1; item = 2 }
                              :: d_step { used && item > 0 -> used = 0 } od }""")
-    for words in "hide", "zero":
-        t.environment["CAIRN_SYMBOLIC"] = words
-        refuse_each_allocation(t, "m.pml", "--engine", "symbolic", "--no-deadlock", status=0)
+    t.environment["CAIRN_SYMBOLIC"] = "hide"
+    refuse_each_allocation(t, "m.pml", "--engine", "symbolic", "--no-deadlock", status=0)
 
 
 def check_failing_allocations_beside_errors(t):

@@ -6,7 +6,6 @@
  */
 #include "search/symbolic/branching.h"
 #include "search/symbolic/cycles.h"
-#include "search/symbolic/dead_rules.h"
 #include "search/symbolic/economy.h"
 #include "search/symbolic/one_way.h"
 #include "search/symbolic/space.h"
@@ -499,33 +498,9 @@ static void extras_yield_to_another_search(void **state) {
   budget_close(whole);
 }
 
-/* Cell 0 is dead while cell 1 is 0 or 1, or in a second round only 1. Cell 1 is dead while cell
- * 2 is 0. What it holds then must not decide whether cell 0 is kept. */
-static void a_dead_key_counts_as_zero(void **state) {
-  const struct ts_shape shape = {.n_slots = CELLS};
-  const struct ts_stepper stepper = {.shape = &shape};
-  struct budget *budget = budget_open(0);
-  struct arena *arena = arena_open(budget, BUDGET_OTHER);
-  struct dead_table of_cell = {{0}}, of_key = {{BIT(0)}};
-  const struct dead_rule chain[] = {{0, 1, &of_cell}, {1, 2, &of_key}};
-  const struct state_view *view = &dead_rules_open(&stepper, chain, 2, arena)->view;
-  (void)state;
-  for (int32_t is_kept = 0; is_kept < 2; is_kept++)
-    for (int32_t leftover = 0; leftover < 3; leftover++) {
-      int32_t cells[CELLS + 1] = {1, leftover, 0};
-      of_cell.bit[0] = is_kept ? BIT(1) : BIT(0) | BIT(1);
-      assert_true(view->apply(view, cells));
-      assert_int_equal(cells[0], is_kept);
-      assert_int_equal(cells[1], 0);
-    }
-  arena_close(arena);
-  budget_close(budget);
-}
-
 int main(void) {
   const struct CMUnitTest tests[] = {cmocka_unit_test(random_systems),
                                      cmocka_unit_test(large_set),
-                                     cmocka_unit_test(a_dead_key_counts_as_zero),
                                      cmocka_unit_test(garbage_yields_its_memory),
                                      cmocka_unit_test(extras_yield_to_another_search),
                                      cmocka_unit_test(signatures_yield_their_memory)};

@@ -30,7 +30,6 @@ struct symbolic_options sets_options(const struct plan *plan, const struct loade
                                    .forces_ranges = sets_is_forced("ranges"),
                                    .forces_sets = sets_is_forced("sets"),
                                    .forces_hiding = sets_is_forced("hide"),
-                                   .forces_zeroing = sets_is_forced("zero"),
                                    .skips_rings = sets_is_forced("retrace"),
                                    .is_crowded = sets_is_forced("crowd"),
                                    .winner = forced_winner(),

@@ -71,9 +71,9 @@ static struct ts_condition *initially(struct net_conditions c, struct ts_conditi
 }
 
 static struct ts_condition *of_formula(struct net_conditions c, const struct net_ctl *f) {
-  static const enum ts_condition_kind kind[] = {
-      [CTL_NOT] = TS_NOT, [CTL_AND] = TS_AND,  [CTL_OR] = TS_OR,
-      [CTL_EX] = TS_NEXT, [CTL_EU] = TS_UNTIL, [CTL_AU] = TS_ALL_UNTIL};
+  static const enum ts_condition_kind kind[] = {[CTL_NOT] = TS_NOT,  [CTL_AND] = TS_AND,
+                                                [CTL_OR] = TS_OR,    [CTL_EX] = TS_NEXT,
+                                                [CTL_EU] = TS_UNTIL, [CTL_AU] = TS_ALL_UNTIL};
   if (f->kind == CTL_TERM)
     return net_condition(c, f->term);
   return stepper_join(c.arena, kind[f->kind],
@@ -425,7 +425,6 @@ static bool open_engine(struct job_sets *sets) {
   /* An abstraction may hide a vacuous pass. */
   s->options.abstracts = may_abstract(sets) && !plan->config->properties.fails_if_vacuous &&
                          !sets->tasks->settings->distrusts_abstraction;
-  s->options.zeroes = may_abstract(sets) && !sets->tasks->settings->distrusts_abstraction;
   s->options.fairness = plan->search.fairness;
   s->options.is_audited = plan->config->checks.audits;
   s->options.profile = !is_tentative || plan->config->output.has_profile ? v->profile : NULL;

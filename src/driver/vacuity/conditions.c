@@ -276,7 +276,6 @@ static bool search_sets(struct tests *t, const struct attempt *answer, bool may_
     return !has_open(t);
   struct symbolic_options options = sets_options(sets->plan, t->variant->loaded);
   options.abstracts = may_abstract && answer->outcome.abstracted != NULL;
-  options.zeroes = answer->result.stats.sets.zeroed > 0;
   options.order = sets->stats.sets.is_used ? sets->stats.sets.order + 1 : 0;
   struct attempt *a = begin(t, (struct search_options){.fairness = methods_of(t).fairness});
   if (a == NULL)

@@ -90,9 +90,3 @@ void step_deliver_data(struct interpreter *in, const struct ir_operation *o,
     if (!step_is_match(o->value[f]) && o->value[f]->kind != IR_DROP)
       step_store_datum(in, o->value[f], message[f]);
 }
-
-bool step_datum_matches(struct interpreter *in, struct stepper_datum field,
-                        const struct ir_expr *match) {
-  return in->path->compare != NULL ? step_compare_data(in, field, match, STEPPER_EQUAL)
-                                   : step_value(in, match) == resolve(in, field);
-}

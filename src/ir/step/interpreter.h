@@ -262,8 +262,6 @@ void step_compose_data(struct interpreter *, const struct ir_operation *,
                        const struct ir_channel *, struct stepper_datum *message);
 void step_deliver_data(struct interpreter *, const struct ir_operation *,
                        const struct stepper_datum *message);
-bool step_datum_matches(struct interpreter *, struct stepper_datum field,
-                        const struct ir_expr *match);
 
 /* effects.c */
 

@@ -53,9 +53,6 @@ void sets_print(const struct outcome *run, FILE *out) {
     print_digits(run->digits, out);
   else
     fputs(outcome_states(f).at, out);
-  if (f->sets.zeroed > 0)
-    fprintf(out, ", with %s variable%s set to 0 while dead", number_grouped(f->sets.zeroed).at,
-            number_plural(f->sets.zeroed));
   fputs(run->abstracted != NULL ? " abstract; those of the model were not counted\n" : "\n",
         out);
   if (outcome_deadlocks(run, &deadlocks) && deadlocks > 0)
@@ -89,7 +86,7 @@ void sets_write(const struct outcome *run, struct json *json) {
   json_put_unsigned(json, "collections", sets->collections);
   json_put_unsigned(json, "reorderings", sets->reorderings);
   json_put_unsigned(json, "coarse_runs", sets->coarse_runs);
-  json_put_unsigned(json, "zeroed", sets->zeroed);
+  json_put_unsigned(json, "zeroed", 0);
   json_put_unsigned(json, "work", sets->work);
   json_put_unsigned(json, "bytes", sets->bytes);
   json_open_array(json, "widest", true);

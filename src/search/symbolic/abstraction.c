@@ -204,7 +204,7 @@ struct abstraction *abstraction_open(const struct ts_stepper *stepper, const int
   const struct ts_notes *notes = ts_notes(stepper->shape);
   struct abstraction *a = ARENA_NEW(arena, struct abstraction);
   *a = (struct abstraction){
-      .view = {.is_coarse = true, .apply = apply, .draw = draw},
+      .view = {.apply = apply, .draw = draw},
       .stepper = stepper,
       .initial = initial,
       .arena = arena,

@@ -141,8 +141,7 @@ enum dd_status symbolic_audit(struct space *s, const bool *holds,
     const enum dd_status status = dd_run(&s->d, run, &a);
     if (status != DD_FINE)
       return status;
-    if (s->learner.view->is_coarse)
-      memset(s->oracle.batch.endless, 0, ts_notes(s->ts->shape)->n_statements);
+    memset(s->oracle.batch.endless, 0, ts_notes(s->ts->shape)->n_statements);
     a.is_from_start = true;
   }
   report->samples = samples_open(s->ts->shape, s->d.budget);

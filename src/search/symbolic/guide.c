@@ -80,7 +80,9 @@ static struct ts_paths paths_of(const struct oracle *o) {
   return (struct ts_paths){o->path.at, o->step.at, o->path.n};
 }
 
-bool guide_repeat(struct oracle *o, uint32_t path) {
+/* Fires the steps of a path from the oracle's state into the first row of its batch. False if
+ * the model does not follow them. */
+static bool fire_path(struct oracle *o, uint32_t path) {
   const struct ts_paths paths = paths_of(o);
   o->batch.n = 0;
   struct ts_batch batch = o->batch;
@@ -107,7 +109,7 @@ static bool fire(struct guide *g, uint32_t process, bool timeout) {
     has_moved = g->n_paths < g->n_before_fault + (uint64_t)MAX_AFTER_FAULT &&
                 advance(g, (uint32_t)g->cells[stepper_control_cell(stepper)] - 1, false);
   path->n = o->step.n - path->first;
-  return has_moved && path->n > 0 && guide_repeat(o, o->path.n - 1) &&
+  return has_moved && path->n > 0 && fire_path(o, o->path.n - 1) &&
          (o->batch.edge->kind == TS_FINE) == (g->n_before_fault == TS_NONE);
 }
 

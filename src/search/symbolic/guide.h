@@ -17,9 +17,6 @@ typedef bool guide_test(void *context, const int32_t *state, uint32_t n);
  * tested ones, or none if that is TS_NONE. */
 bool guide_seek(struct oracle *, guide_test *, uint32_t n_before_fault, oracle_visit *,
                 void *context);
-/* Fires the steps of an event that was taken, by its choice, from the oracle's state into the
- * first row of its batch. False if the model does not follow them. */
-bool guide_repeat(struct oracle *, uint32_t path);
 /* Gives the answer the paths of the events that were taken, and numbers its events to suit. A
  * choice of the model counts `scale` in them. */
 void guide_hand_over(struct oracle *, struct symbolic_answer *, uint32_t scale, struct arena *);

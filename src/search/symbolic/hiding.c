@@ -162,7 +162,7 @@ struct hiding *hiding_open(const struct ts_stepper *stepper, const int32_t *init
   struct hiding *h = ARENA_NEW(arena, struct hiding);
   struct pair_map known = {0};
   *h = (struct hiding){
-      .view = {.is_coarse = true, .apply = apply, .draw = draw},
+      .view = {.apply = apply, .draw = draw},
       .stepper = stepper,
       .initial = initial,
       .arena = arena,

@@ -15,14 +15,6 @@
 
 #include <string.h>
 
-/* A cycle of images is repeated until the dead cells repeat too, but at most this often. */
-enum { MAX_ROUNDS = 1024 };
-
-struct row {
-  uint8_t *at;
-  uint32_t length;
-};
-
 struct walk {
   struct pair_sets *pairs;
   struct {
@@ -31,7 +23,6 @@ struct walk {
   } event;
   int32_t *state, *next; /* the current pair, with `at`; scratch */
   uint32_t at;
-  struct row current, successor; /* the states whose images those are */
   /* What the cycle has met so far. The arrays are by condition. */
   uint64_t marks;
   bool *was_taken, *was_enabled, *was_disabled;
@@ -89,9 +80,6 @@ static bool visit_event(void *walk, const struct ts_edge *edge, const uint8_t *r
   w->has_events = true;
   if (oracle_read(w->pairs->graph->oracle, row, w->next))
     try_event(w, edge->event, true);
-  if (w->taken != NULL)
-    ts_copy(w->pairs->graph->oracle->ts->shape, w->successor.at, row,
-            w->successor.length = edge->length);
   return w->taken == NULL;
 }
 
@@ -134,7 +122,7 @@ static void step_into(struct walk *w, const dd *target, struct demand demand) {
   w->taken = NULL;
   w->has_events = false;
   memcpy(w->next, w->state, bytes);
-  oracle_load_row(g->oracle, w->current.at, w->current.length);
+  oracle_load(g->oracle, w->state);
   if (!w->pairs->is_stopped &&
       oracle_examine(g->oracle, ORACLE_BOUNDED, visit_event, w).is_partial)
     seek_event(w);
@@ -143,9 +131,6 @@ static void step_into(struct walk *w, const dd *target, struct demand demand) {
   if (w->taken == NULL)
     complain(w);
   memcpy(w->state, w->next, bytes);
-  if (w->has_events)
-    ts_copy(g->oracle->ts->shape, w->current.at, w->successor.at,
-            w->current.length = w->successor.length);
   w->at = w->taken->to;
   w->marks |= w->taken->marks;
   note_state(w);
@@ -256,27 +241,14 @@ static bool try_cycle(struct walk *w, dd *within, dd *start, dd *goal) {
   }
 }
 
-static struct row new_row(const struct graph *g) {
-  return (struct row){arena_alloc(g->arena, ts_stride(g->oracle->ts->shape) + 8u), 0};
-}
-
 /* Closes a cycle, and returns the number of events before it. */
 static uint32_t close_cycle(struct walk *w, dd *within) {
   struct pair_sets *p = w->pairs;
-  struct round {
-    struct row row;
-    uint32_t first; /* event */
-  } *round = ARENA_ARRAY(p->graph->arena, MAX_ROUNDS, struct round);
   dd *start = pairs_copy(p, NULL), *scratch = pairs_copy(p, NULL);
-  for (uint32_t n = 0; n < MAX_ROUNDS; n = try_cycle(w, within, start, scratch) ? n + 1 : 0) {
-    for (const struct round *r = round; r < round + n; r++)
-      if (r->row.length == w->current.length &&
-          memcmp(r->row.at, w->current.at, r->row.length) == 0)
-        return r->first;
-    round[n] = (struct round){new_row(p->graph), w->event.n};
-    memcpy(round[n].row.at, w->current.at, round[n].row.length = w->current.length);
-  }
-  dd_leave(p->graph->d, DD_CANCELLED);
+  uint32_t stem = w->event.n;
+  while (!try_cycle(w, within, start, scratch))
+    stem = w->event.n;
+  return stem;
 }
 
 /* The initial states from which the goal can be reached. */
@@ -299,15 +271,11 @@ static uint32_t begin_walk(struct walk *w, struct pair_sets *p, const dd *goal) 
                      .state = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),
                      .next = ARENA_ARRAY(g->arena, g->d->n_levels, int32_t),
                      .at = p->claim->initial,
-                     .current = new_row(g),
-                     .successor = new_row(g),
                      .was_taken = ARENA_ARRAY(g->arena, 3 * (size_t)p->n_conditions + 1, bool)};
   w->was_enabled = w->was_taken + p->n_conditions;
   w->was_disabled = w->was_enabled + p->n_conditions;
   set_draw(g->d, starts_towards(p, goal), &g->random, w->state);
   const uint32_t initial = oracle_find_initial(g->oracle, w->state);
-  ts_copy(g->oracle->ts->shape, w->current.at, g->oracle->row,
-          w->current.length = g->oracle->length);
   walk_to(w, goal, p->reached);
   return initial;
 }

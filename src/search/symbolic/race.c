@@ -10,7 +10,6 @@
 #include "search/symbolic/racer.h"
 #include "search/symbolic/ranking.h"
 #include "search/symbolic/saving.h"
-#include "search/symbolic/zeroing.h"
 
 #include "base/array.h"
 #include "ts/samples.h"
@@ -56,12 +55,6 @@ static void begin_laps(struct race *r) {
                   r->options->order == 0 || r->options->order == k + 1 ? RACER_NEW : RACER_OUT);
   r->shortest = NULL;
   r->lap = RANKING_FIRST_LAP;
-}
-
-static void begin_afresh(struct race *r) {
-  for (struct racer *y = r->racer; y < r->racer + ORDER_KINDS; y++)
-    y->resumes = false;
-  begin_laps(r);
 }
 
 /* ---- the steps of an exact racer ---- */
@@ -141,22 +134,11 @@ static enum dd_status resume(struct racer *x) {
   return racer_count(x);
 }
 
-/* The first racer to begin again under new rules inherits an order. */
-static enum dd_status choose_order(struct racer *x) {
-  struct zeroing *z = &x->race->zeroing;
-  if (z->cell == NULL)
-    return racer_make_order(x, (enum order_kind)racer_index(x));
-  x->cell = z->cell;
-  x->n_levels = z->n_levels;
-  z->cell = NULL;
-  return DD_FINE;
-}
-
 static enum dd_status enter(struct racer *x) {
   racer_take_supports(x);
   if (x->resumes)
     return resume(x);
-  enum dd_status status = choose_order(x);
+  enum dd_status status = racer_make_order(x, (enum order_kind)racer_index(x));
   if (status != DD_FINE)
     return status;
   if (repeats_order(x)) {
@@ -207,8 +189,6 @@ static enum dd_status search(struct racer *x) {
   const uint64_t lap = ranking_lap(x);
   if (x == ranking_favourite(r))
     coarse_assess(x);
-  if (x->state != RACER_LEAVING && zeroing_begin(x, should_give_up(x)))
-    begin_afresh(r);
   if (x->state == RACER_LEAVING)
     return DD_STOPPED;
   if (should_give_up(x)) {
@@ -246,18 +226,15 @@ static enum dd_status present(struct racer *x) {
 
 /* ---- its failures ---- */
 
-/* A path has refuted the rules for dead cells, or changed a cell that has no level. That
- * concerns every order, so all begin again. */
+/* A path has changed a cell that has no level. No order has one, so all begin again. */
 static void restart(struct racer *x) {
   struct race *r = x->race;
-  if (!zeroing_correct(x)) {
-    supports_mark_written(&r->supports, x->arena);
-    for (uint32_t i = 0; i < stepper_cells(r->ts->stepper); i++)
-      r->supports.is_variable[i] |= x->supports.is_variable[i];
-    r->zeroing.cell = NULL;
-  }
-  if (x->state != RACER_LEAVING)
-    begin_afresh(r);
+  supports_mark_written(&r->supports, x->arena);
+  for (uint32_t i = 0; i < stepper_cells(r->ts->stepper); i++)
+    r->supports.is_variable[i] |= x->supports.is_variable[i];
+  for (struct racer *y = r->racer; y < r->racer + ORDER_KINDS; y++)
+    y->resumes = false;
+  begin_laps(r);
 }
 
 /* A wide counter is wide in most orders. But a racer that only had a spare core does not decide
@@ -425,7 +402,6 @@ void race_close(struct race *r) {
     samples_close(r->proof[i].samples, r->budget);
   for (struct racer *x = r->racer; x < r->racer + RACERS; x++)
     arena_close(x->arena);
-  arena_close(r->zeroing.arena);
   for (uint32_t i = 0; i < r->options->n_questions; i++)
     if (r->path_capacity[i] > 0)
       array_free(r->budget, BUDGET_STORE, r->answer[i].path.event,

@@ -108,11 +108,6 @@ enum dd_status racer_make_order(struct racer *x, enum order_kind kind) {
   return DD_FINE;
 }
 
-static struct state_view *view_of(const struct racer *x) {
-  struct dead_rules *rules = x->race->zeroing.rules;
-  return racer_is_coarse(x) ? racer_coarse(x)->view : rules != NULL ? &rules->view : NULL;
-}
-
 /* Without the lock. The counters go on from those of the closed space that it overwrites. */
 static enum dd_status open_space(struct racer *x, struct state_view *view,
                                  struct layers *start) {
@@ -152,7 +147,7 @@ enum dd_status racer_open(struct racer *x, struct layers *start) {
   x->space = budget_alloc(x->race->budget, BUDGET_STORE, sizeof *x->space);
   if (x->space == NULL)
     return DD_NO_MEMORY;
-  struct state_view *view = view_of(x);
+  struct state_view *view = racer_is_coarse(x) ? racer_coarse(x)->view : NULL;
   racer_unlock(x);
   return racer_lock(x, open_space(x, view, start));
 }

@@ -78,12 +78,10 @@ static double penalty_of(const struct racer *x) {
   return even * exp2(2 * (best - score_of(x)));
 }
 
-/* It is per state of the model, as for the explicit search, however many of them are merged. */
 static double work_per_state(const struct racer *x) {
   if (x == NULL || x->laps.n == 0 || x->race->options->is_breadth_first)
     return 0;
-  const struct zeroing *z = &x->race->zeroing;
-  return (double)ranking_lap(x) / 2 / exp2(score_of(x) + (z->rules != NULL ? z->merged : 0));
+  return (double)ranking_lap(x) / 2 / exp2(score_of(x));
 }
 
 static bool is_poor(const struct racer *x) {

@@ -1,8 +1,6 @@
 /* saving.c - see saving.h. */
 #include "search/symbolic/saving.h"
 
-#include "search/symbolic/dead_path.h"
-
 #include "base/bits.h"
 #include "base/hash_chain.h"
 
@@ -10,24 +8,21 @@
 
 enum {
   /* Raise it with any change to what a snapshot holds, or to the stepper's choices. */
-  FORMAT = 2,
+  FORMAT = 3,
   MAX_LAPS = 39
 };
 
-/* A snapshot has this, then the cells by level, the rules for dead cells, and the archive of
- * the space. */
+/* A snapshot has this, then the cells by level, and the archive of the space. */
 struct snapshot_head {
-  uint64_t identity, rule_words, work, sifted_work, sifted_nodes;
+  uint64_t identity, work, sifted_work, sifted_nodes;
   uint32_t n_levels, n_labels, sifting_failures, n_reorderings, n_laps;
   uint16_t has_won, may_have_error;
   double sifted_log2, score[MAX_LAPS];
-  /* 0 in the files of version 1.2.0, where it is a score that no search reaches. */
-  double merged;
   uint32_t cell[];
 };
 
-static uint64_t words_before_archive(uint32_t n_levels, uint64_t rule_words) {
-  return sizeof(struct snapshot_head) / sizeof(uint32_t) + (uint64_t)n_levels + rule_words;
+static uint64_t words_before_archive(uint32_t n_levels) {
+  return sizeof(struct snapshot_head) / sizeof(uint32_t) + (uint64_t)n_levels;
 }
 
 static_assert((int)SYMBOLIC_SNAPSHOTS == (int)ORDER_KINDS, "each exact racer has a snapshot");
@@ -89,9 +84,8 @@ void saving_save(const struct racer *x) {
   if (!saving_can_renew(x))
     return;
   struct archive a = {.d = &x->space->d, .pass = space_archive, .context = x->space};
-  const struct dead_rules *rules = (const struct dead_rules *)x->space->learner.view;
   const struct record_blob blob =
-      archive_store(&a, words_before_archive(x->n_levels, dead_rules_words(rules)), r->whole);
+      archive_store(&a, words_before_archive(x->n_levels), r->whole);
   struct snapshot_head *head = blob.at;
   r->report.lacks_snapshot |= head == NULL;
   if (head == NULL)
@@ -100,9 +94,6 @@ void saving_save(const struct racer *x) {
   head->n_levels = x->n_levels;
   head->n_labels = x->space->learner.n_labels;
   memcpy(head->cell, x->space->learner.cell, x->n_levels * sizeof *head->cell);
-  head->rule_words = dead_rules_words(rules);
-  dead_rules_store(rules, head->cell + x->n_levels);
-  head->merged = r->zeroing.merged;
   head->work = x->space->d.work;
   head->sifted_work = x->run.sifted.work;
   head->sifted_nodes = x->run.sifted.nodes;
@@ -156,34 +147,9 @@ static bool fits(const struct racer *x) {
   const struct snapshot_head *head = head_of(x);
   const uint32_t labels = space_count_labels(r->ts->stepper, r->options);
   const uint64_t words = blob_of(x)->bytes / sizeof(uint32_t);
-  return words > words_before_archive(0, 0) && head->identity == identity_of(r) &&
-         head->n_levels > 0 && head->rule_words < words &&
-         words > words_before_archive(head->n_levels, head->rule_words) &&
+  return words > words_before_archive(0) && head->identity == identity_of(r) &&
+         head->n_levels > 0 && words > words_before_archive(head->n_levels) &&
          head->n_laps <= MAX_LAPS && (labels == 0 || labels == head->n_labels);
-}
-
-/* All racers need the same rules. The first snapshot that fits supplies them. */
-static bool adopt_rules(const struct racer *x, const bool *has_level, struct arena *arena) {
-  struct race *r = x->race;
-  const struct snapshot_head *head = head_of(x);
-  const uint32_t *words = head->cell + head->n_levels;
-  for (const struct racer *y = r->racer; y < x; y++)
-    if (y->resumes)
-      return head_of(y)->rule_words == head->rule_words &&
-             memcmp(head_of(y)->cell + head_of(y)->n_levels, words,
-                    head->rule_words * sizeof *words) == 0;
-  struct dead_rules *rules =
-      head->rule_words == 0 || !r->options->zeroes
-          ? NULL
-          : dead_rules_load(r->ts->stepper, words, head->rule_words, has_level, arena);
-  if (head->rule_words != dead_rules_words(rules))
-    return false;
-  r->zeroing.rules = rules;
-  r->zeroing.merged = head->merged;
-  r->zeroing.has_guessed = rules != NULL;
-  if (rules != NULL)
-    dead_path_view(rules);
-  return true;
 }
 
 /* The saved race may have found more cells that change than the guess has. */
@@ -191,7 +157,7 @@ static void adopt(struct racer *x, struct arena *arena) {
   struct supports *supports = &x->race->supports;
   const struct snapshot_head *head = head_of(x);
   const bool *has_level = fits(x) ? list_cells(supports, head, arena) : NULL;
-  x->resumes = has_level != NULL && adopt_rules(x, has_level, arena);
+  x->resumes = has_level != NULL;
   if (x->resumes)
     memcpy(supports->is_variable, has_level, stepper_cells(supports->stepper));
   else
@@ -224,8 +190,7 @@ void saving_restore_order(struct racer *x) {
 
 enum dd_status saving_restore_sets(const struct racer *x) {
   struct archive a = {.d = &x->space->d, .pass = space_archive, .context = x->space};
-  return archive_load(&a, words_before_archive(x->n_levels, head_of(x)->rule_words),
-                      blob_of(x));
+  return archive_load(&a, words_before_archive(x->n_levels), blob_of(x));
 }
 
 /* The earlier work counts for its laps and its audit, but not for this race's time. */

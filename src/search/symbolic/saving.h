@@ -1,7 +1,7 @@
 /* saving.h - saves the exact racers in the snapshots of their options, and lets those of a
  * later race go on from there.
  *
- * A *snapshot* has a racer's order, the rules for dead cells, its standing in the race, and all
+ * A *snapshot* has a racer's order, its standing in the race, and all
  * of its space that would survive a garbage collection. The states alone would save little: to
  * learn their paths and close them again takes most of the work of finding them.
  *
@@ -26,8 +26,7 @@ void saving_request_all(struct race *);
 bool saving_discard(struct racer *);
 
 /* Once the race has its supports, and its racers are new: sets `resumes` for each whose
- * snapshot fits the model, and discards the others. The arena gets their rules for dead cells.
- */
+ * snapshot fits the model, and discards the others. */
 void saving_adopt(struct race *, struct arena *);
 /* For the owner of such a racer: sets its order. */
 void saving_restore_order(struct racer *);

@@ -46,14 +46,9 @@ enum dd_status space_continue(struct space *, uint64_t work);
 static inline bool space_is_complete(const struct space *s) {
   return s->saturation.depth == 0;
 }
-/* True if its states have their dead cells (dead_rules.h) set to 0. */
-static inline bool space_zeroes(const struct space *s) {
-  return s->learner.view != NULL && !s->learner.view->is_coarse;
-}
 /* Updates `reached`, and counts it if memory allows. */
 enum dd_status space_count(struct space *);
-/* After that, for a complete space: finds and counts its deadlocks. It is cancelled if an atom
- * of a late question refutes the view. */
+/* After that, for a complete space: finds and counts its deadlocks. */
 enum dd_status space_conclude(struct space *);
 /* The callback of an archive. Loading needs a space that has just been opened, with the same
  * order and labels. */

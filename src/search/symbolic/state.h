@@ -10,7 +10,6 @@
 #ifndef CAIRN_SEARCH_SYMBOLIC_STATE_H
 #define CAIRN_SEARCH_SYMBOLIC_STATE_H
 
-#include "search/symbolic/dead_rules.h"
 #include "search/symbolic/hiding.h"
 #include "search/symbolic/order.h"
 #include "search/symbolic/space.h"
@@ -129,18 +128,6 @@ struct coarse { /* what else a coarse racer has (coarse.h) */
   uint64_t examined; /* the work of its space at the last look for errors */
 };
 
-struct zeroing {            /* see zeroing.h */
-  struct dead_rules *rules; /* of all exact racers; or NULL */
-  double merged; /* if there are rules: the logarithm of the states that an image stands for */
-  bool has_guessed;
-  struct arena *arena;            /* has the learning and the rules that it has made */
-  struct dead_learning *learning; /* NULL if the rules come from a snapshot */
-  uint32_t n_refutations;
-  uint64_t began, wasted; /* the race's work when it got these rules; that under earlier ones */
-  const uint32_t *cell;   /* the order with which the first racer begins again; or NULL */
-  uint32_t n_levels;
-};
-
 struct race {
   /* Set by the caller, with report.answer and report.queue, and then constant. */
   const struct ts *ts;
@@ -166,9 +153,8 @@ struct race {
   struct racer racer[RACERS];
   struct coarse coarse[RACERS - ORDER_KINDS];
   struct symbolic_report proof[COARSE_PROOFS]; /* the report has the first n_proofs */
-  struct zeroing zeroing;
-  struct supports supports; /* only `is_variable` changes, at a restart */
-  const uint32_t *shortest; /* as in struct orders */
+  struct supports supports;                    /* only `is_variable` changes, at a restart */
+  const uint32_t *shortest;                    /* as in struct orders */
   /* Until there is a winner, only this racer gives answers. It is that for one step. */
   struct racer *examiner;
   struct racer *best;          /* the racer whose space has the states of the report; or NULL */

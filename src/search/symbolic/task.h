@@ -39,9 +39,8 @@ struct symbolic_options {
   bool is_tentative;      /* it gives up if it makes poor progress */
   bool is_audited;
   bool abstracts; /* it also tries proofs by abstraction (coarse.h) */
-  bool zeroes;    /* it may set dead cells to 0 (zeroing.h) */
   /* For tests: it tries these first, and on any model. */
-  bool forces_ranges, forces_sets, forces_hiding, forces_zeroing;
+  bool forces_ranges, forces_sets, forces_hiding;
   bool is_breadth_first; /* it only looks for a short path that violates the last question */
   bool collects_always;  /* for tests: garbage is collected at every chance */
   bool reorders_always;  /* for tests: so is the variable order changed */

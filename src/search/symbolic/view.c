@@ -26,7 +26,6 @@ enum stepper_end follower_follow(struct follower *f, struct path_request request
     return run(f->stepper, request, &outer->path);
   f->outer = outer;
   f->has_guessed = false;
-  f->is_refuted = false;
   f->path.failed_assertion = outer->path.failed_assertion;
   f->path.wants_inner_state = false;
   return f->follow(f, request);

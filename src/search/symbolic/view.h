@@ -2,8 +2,9 @@
  *
  * A *view* maps each state to its *image*. The space holds only images, and follows paths
  * (ts/stepper.h) from them through a *follower*, which stands between the stepper and the
- * recorder. There are three views: ranges and sets of messages (abstraction.h), hidden data
- * (hiding.h), and dead values (dead_rules.h).
+ * recorder. There are two views: ranges and sets of messages (abstraction.h), and hidden data
+ * (hiding.h). Images may have steps that the real states lack, so only their lack of errors
+ * counts.
  */
 #ifndef CAIRN_SEARCH_SYMBOLIC_VIEW_H
 #define CAIRN_SEARCH_SYMBOLIC_VIEW_H
@@ -29,13 +30,9 @@ struct follower {
   /* Of the current path, so far. */
   struct recorder *outer;
   bool has_guessed; /* it has chosen an answer that the image does not determine */
-  bool is_refuted;  /* it has shown that the view is wrong, and counts as blocked */
 };
 
 struct state_view {
-  /* The images may have steps that the real states lack, so only their lack of errors counts.
-   * Otherwise a state and its image have the same steps. */
-  bool is_coarse;
   struct follower *(*open_follower)(struct state_view *, struct arena *);
   /* Replaces the cells of a state by their image. False if it has none. */
   bool (*apply)(const struct state_view *, int32_t *cells);

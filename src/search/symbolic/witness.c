@@ -86,7 +86,7 @@ static void seek_fault(struct witness *w, struct oracle_findings *found) {
     *found = oracle_examine(o, ORACLE_UNTIL_FAULT, NULL, NULL);
 }
 
-/* Of the oracle's state, which is this one or has it as its image. */
+/* The state must be the oracle's. */
 static bool shows_violation(const struct witness *w, struct oracle_findings found,
                             const int32_t *state) {
   const struct oracle *o = &w->space->oracle;
@@ -97,8 +97,6 @@ static bool shows_violation(const struct witness *w, struct oracle_findings foun
               : invariant_wait(o->ts, w->question->claim, o->row, o->length) == TS_NONE);
 }
 
-/* An image on the way may have a path that is not learned yet, and fails only because a cell
- * was set to 0. So follow_real_states() looks for an earlier violation there. */
 static void take_stored(struct witness *w, const int32_t *state) {
   struct oracle *o = &w->space->oracle;
   const bool is_last = w->successor == NULL;
@@ -110,15 +108,11 @@ static void take_stored(struct witness *w, const int32_t *state) {
     seek_fault(w, &found);
   else if (found.is_partial && !w->has_event && !guide_seek(o, is_on_way, TS_NONE, seeks_on, w))
     oracle_examine(o, ORACLE_UNTIL_FAULT, seeks_on, w);
-  const bool is_violation =
-      (is_last || !space_zeroes(w->space)) && shows_violation(w, found, state);
+  const bool is_violation = shows_violation(w, found, state);
   w->needs_layout |= found.needs_layout && is_safety(w);
   w->meets_limit |= found.meets_limit;
   w->is_confirmed = is_violation || (w->is_confirmed && w->has_event);
   w->n_events = is_violation && !is_last ? 0 : w->n_events;
-  w->way.n = is_violation ? 0 : w->way.n;
-  for (uint32_t i = 0; i < w->space->d.n_levels && space_zeroes(w->space); i++)
-    *ARENA_PUSH(w->space->d.arena, &w->way) = state[i];
   w->later.n = 0;
 }
 
@@ -128,45 +122,6 @@ static void take_state(void *witness, const int32_t *state) {
     take_stored(w, state);
   for (uint32_t i = 0; i < w->space->d.n_levels; i++)
     *ARENA_PUSH(w->space->d.arena, &w->later) = state[i];
-}
-
-/* ---- the real values of dead cells ---- */
-
-static bool follows_way(void *witness, const struct ts_edge *edge, const uint8_t *row) {
-  struct witness *w = witness;
-  struct space *s = w->space;
-  const size_t levels = s->d.n_levels;
-  if (!oracle_read(&s->oracle, row, w->successor) ||
-      memcmp(w->successor, w->way.at + w->way.n - levels, levels * sizeof *w->successor) != 0)
-    return true;
-  ts_copy(s->ts->shape, w->real, row, w->real_length = edge->length);
-  add_event(w, edge->event);
-  return false;
-}
-
-/* Finds the events again from the real initial state. They take the same steps, but a reduced
- * model may number them by the values in dead cells. An event with a fault stays as it is. */
-static void follow_real_states(void *witness) {
-  struct witness *w = witness;
-  struct oracle *o = &w->space->oracle;
-  const uint32_t levels = w->space->d.n_levels;
-  const uint64_t n_events = w->n_events;
-  w->real = arena_alloc(w->space->d.arena, ts_stride(o->ts->shape) + 8u);
-  w->n_events = 0;
-  oracle_load_initial(o, 0);
-  for (w->way.n -= levels; w->way.n > 0 && w->is_confirmed; w->way.n -= levels) {
-    const struct ts_event event = w->event[w->n_events];
-    if (shows_violation(w, oracle_examine(o, ORACLE_BOUNDED, NULL, NULL), w->way.at + w->way.n))
-      return;
-    w->has_event = false;
-    if (!(event.action & ORACLE_GUIDED))
-      oracle_examine(o, ORACLE_UNTIL_FAULT, follows_way, w);
-    else if (guide_repeat(o, event.choice))
-      follows_way(w, o->batch.edge, o->batch.rows);
-    w->is_confirmed = w->has_event;
-    oracle_load_row(o, w->real, w->real_length);
-  }
-  w->n_events = n_events;
 }
 
 /* ---- the search ---- */
@@ -219,7 +174,5 @@ enum dd_status witness_find(struct witness *w) {
     w->event[i] = w->event[w->n_events - 1 - i];
     w->event[w->n_events - 1 - i] = event;
   }
-  if (status == DD_FINE && w->is_confirmed && space_zeroes(s))
-    status = dd_run(&s->d, follow_real_states, w);
   return status;
 }

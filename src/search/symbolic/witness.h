@@ -20,10 +20,7 @@ struct witness {
   struct {
     int32_t *at;
     uint32_t n, capacity;
-  } later, /* the stored state that was visited last, and the inner ones since */
-      way; /* if dead cells are 0: all stored states that were visited since the violation */
-  uint8_t *real; /* a state of the model with its dead values */
-  uint32_t real_length;
+  } later;            /* the stored state that was visited last, and the inner ones since */
   int32_t *successor; /* scratch */
   bool has_event;
 };

@@ -106,31 +106,3 @@ class Leftovers(Protocol):
     def declarations(self):
         return (f"bit used[2];\nbyte item[2] = {self.pick(0, 1)}, spare, other = 1;\n"
                 f"chan c = [{self.pick(0, 1, 2)}] of {{ bit, byte }};\n")
-
-
-class Relays(Protocol):
-    """`status` counts only in a reply, and `port` only if that is 2. So a key is dead at times."""
-    argument = "k"
-    secrets = ["(is_reply && status == 2 && port == 1)", "(is_reply && status == 1)", "(port > 1)"]
-
-    def condition(self):
-        return self.rarely(self.pick("is_reply", "!is_reply", f"k == {self.pick(0, 1, 2)}", "true",
-                                     f"is_reply && status == 2 && port == {self.pick(1, 2)}"),
-                           "status == 2 && k == 2", "k == 1 && status == 0 && port == 1")
-
-    def bug(self):
-        return self.pick("is_reply = 1", f"status = {self.pick(0, 2)}", "k = port", "assert(status != 2 || port != 1)",
-                         "d_step { is_reply = 1; status = 2 }")
-
-    def step(self):
-        return self.rarely(self.pick("is_reply = 0", "v = !v", f"k = {self.pick(0, 1, 2)}", "d_step { SEND(0) }",
-                                     "d_step { if :: is_reply && status == 2 -> k = port :: else fi }"), self.bug())
-
-    def declarations(self):
-        options = ["SEND(0)", f"next_status = {self.pick(0, 1)}; SEND(1)", "next_status = 3; SEND(1)",
-                   "next_status = 2; next_port = 1; SEND(1)", "next_status = 2; next_port = 2; SEND(1)",
-                   "is_reply && status == 2 -> assert(port > 0)"]
-        return (f"bit is_reply;\nbyte {self.pick('status, port', 'port, status')}, next_status, next_port;\n"
-                "#define SEND(kind) is_reply = kind; status = next_status; port = next_port\n"
-                "active proctype Sender() {\n  do\n" + "".join(f"  :: d_step {{ {each} }}\n" for each in options) +
-                "  od\n}\n")

@@ -55,8 +55,6 @@ class Engines(Searches):
         self.notes |= {"abstraction tried"} if answer["sets"] and answer["sets"]["coarse_runs"] else set()
         for used in filter(None, (result.get("abstraction") for result in [answer, *answer["claims"]])):
             self.notes |= {"proved with " + kind for kind in ("counters", "buffers", "hidden") if used[kind]}
-        if answer["sets"] and answer["sets"]["zeroed"]:
-            self.notes |= {"zeroed " + result["verdict"] for result in [answer, *answer["claims"]]}
         if answer["plan"] and "stay" in answer["plan"]["reductions"]:
             self.notes |= {"stay", "stay " + answer["verdict"]}
 

@@ -134,7 +134,7 @@ class FileEngines(Engines):
 
 
 def is_coarse(args):
-    return bool({"ranges", "sets", "hide", "zero"} & set(args.stress.split(",")))
+    return bool({"ranges", "sets", "hide"} & set(args.stress.split(",")))
 
 
 def rows_of(table):

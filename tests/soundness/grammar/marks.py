@@ -137,7 +137,7 @@ def trials(seed):
     r = random.Random(f"trials {seed}")
     common = ["--no-deadlock"] * (r.random() < 0.7)
     stress, main = r.choice(STRESS), {"WINNER": "main", "SCALE": "100000"}
-    forced = r.choice(["ranges,sets", "hide,zero", "zero"])
+    forced = r.choice(["ranges,sets", "hide", "hide"])
     searches = [(Marks.compare, switches, common + options) for switches, options in [
         ({}, ["--engine", "explicit", "--plan", "none"]),
         ({}, []),
