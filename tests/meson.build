@@ -29,9 +29,20 @@ foreach line : fs.read('suite.txt').split('\n')
     continue
   endif
   row = line.split('|')
+  runs = []
   foreach i : range(parts.length())
-    part = parts[i]
     cell = row[1].split()[i]
+    name = row[0].strip()
+    if cell.contains('/')
+      seed = cell.contains('@') ? '@' + cell.split('@')[1] : ''
+      runs += [[name + ' (sample)', parts[i], cell.split('/')[0] + seed], [name, parts[i], '(' + cell.split('/')[1] + ')']]
+    else
+      runs += [[name, parts[i], cell]]
+    endif
+  endforeach
+  foreach run : runs
+    part = run[1]
+    cell = run[2]
     sample = cell.strip('()').split('@')
     size = sample[0]
     assert(size == '-' or cell.contains('@') == row[3].contains('%s'), 'suite.txt: %s and @SEED go together: ' + line)
@@ -62,7 +73,7 @@ foreach line : fs.read('suite.txt').split('\n')
     needs = part in marks or row[2].contains('structure') ? product : []
     needs += part == 'full' and has_library ? standalone : []
     if is_wanted
-      test(row[0].strip(), program[0], args: args, env: env, suite: suites,
+      test(run[0], program[0], args: args, env: env, suite: suites,
         timeout: part == 'long' ? long_hang_seconds : hang_seconds, depends: needs, priority: 1)
     endif
   endforeach
