@@ -277,7 +277,7 @@ def reductions(results: Results) -> str:
 
 def pseudo_root(results: Results) -> str:
     rows = results.separate_rows("pseudo-root-beem")
-    keys = {"pseudo-root": "pseudo_root_pct", "pseudo-root:pilot": "pilot_pct", "in-degree": "in_degree_pct"}
+    keys = {"pseudo-root": "pseudo_root_pct", "in-degree": "in_degree_pct"}
     return table([f"Mean of {len(rows)} models", "Peak stored states", "Relative CPU time"], [
         [f"`--forget {name}`", f"{geometric_mean(column(rows, key)):.0f}%",
          short(geometric_mean(column(rows, "cpu_ratio"))) if name == "pseudo-root" else ""]

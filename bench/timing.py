@@ -53,9 +53,8 @@ def main() -> int:
     cairn = parser.parse_args().cairn.resolve()
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        rows = [(f"share of the first search, --forget {method}",
-                 share_of_first_search(cairn, folder, 2, "--forget", method), "below", 0.95)
-                for method in ("in-degree", "pseudo-root:pilot")]
+        rows = [("share of the first search, --forget in-degree",
+                 share_of_first_search(cairn, folder, 2, "--forget", "in-degree"), "below", 0.95)]
         rows.append(("share of the first search, --forget in-degree --checkpoint",
                      share_of_first_search(cairn, folder, 1, "--forget", "in-degree", "--checkpoint", "saved"),
                      "at least", 0.95))

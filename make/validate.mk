@@ -101,7 +101,6 @@ soundness: test-programs
 	@tests/soundness/models.py --cairn build/cairn
 	@python3 tests/soundness/por.py --cairn build/cairn --most 200000 $(addprefix --reduce ,por por:alone por:chosen por:stubborn)
 	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --limits
-	@tests/soundness/once.py --cairn build/cairn --dve 20000 --nets 60 --promela 100 --pilot
 	@for kind in mixed sync promela; do tests/backward/random_models.py --kind $$kind --count 1000 || exit 1; done
 	@for kind in mixed promela; do tests/backward/random_models.py --lists --kind $$kind --count 1000 || exit 1; done
 	@tests/soundness/independence.py --cairn build/cairn --most 10000

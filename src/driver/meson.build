@@ -15,7 +15,7 @@ driver_lib = static_library('driver', patterns, files(
   'lines/lines.c',
   'load/applicable.c', 'load/buffers.c', 'load/claim_names.c', 'load/exempt.c', 'load/headers.c', 'load/initial_states.c', 'load/loader.c',
   'load/variants.c',
-  'methods/methods.c', 'methods/pilot.c', 'methods/reductions.c',
+  'methods/methods.c', 'methods/reductions.c',
   'nets/answers.c', 'nets/audits.c', 'nets/shortcuts.c', 'nets/soundness.c',
   'observe/flaws.c', 'observe/observers.c', 'observe/queries.c', 'observe/visitor.c',
   'output/outputs.c', 'output/print.c', 'output/rerun.c', 'output/screen.c', 'output/target.c',

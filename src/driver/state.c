@@ -168,7 +168,6 @@ void driver_close(struct driver *d) {
   session_close(&d->sets);
   session_drop_snapshots(&d->sets);
   job_close(&d->job);
-  pilot_close(&d->plan.methods.pilot);
   checkpoint_close(&d->checkpoint);
   loaded_close(&d->loaded);
   free(d->plain_sentence);

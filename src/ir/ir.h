@@ -65,7 +65,6 @@ struct ir_model {
   bool assumes_fairness;            /* some claim does */
   bool wants_control;               /* ir_control() will be called */
   bool wants_backward, wants_lists; /* predecessors are needed; so is code that lists them */
-  const struct observed *assumed;   /* assumed in computing predecessors, or NULL */
   unsigned reductions;              /* enum ts_reduction: those to apply */
   unsigned checked; /* enum ts_reduction: not applied, but the self-check tests their facts */
   unsigned applied; /* enum ts_reduction: those that changed this model */

@@ -29,7 +29,7 @@ ir_sources = [
   'symmetry/obstacle.c', 'symmetry/propagate.c', 'symmetry/removals.c',
   'symmetry/statements.c', 'symmetry/steps.c',
   'symmetry/symmetry.c', 'symmetry/tables.c', 'symmetry/term.c', 'symmetry/values.c',
-  'values/assume.c', 'values/bounds.c', 'values/flatten.c',
+  'values/bounds.c', 'values/flatten.c',
   'values/instance_steps.c', 'values/pairs.c',
   'values/partial_state.c', 'values/result_cache.c', 'values/small_steps.c', 'values/value_set.c',
 

@@ -77,10 +77,7 @@ static bool forget_value(uint32_t i, struct method_value *v) {
     snprintf(v->form, sizeof v->form, "%s[:STRATEGY][,size=N]%s", kind->name,
              kind->traits & FORGET_CLASSES ? "" : "[,remote=pin]");
   } else if (kind->traits & FORGET_EVICTS) {
-    snprintf(v->form, sizeof v->form, "%s[:pilot[=N]][,size=N]", kind->name);
-    snprintf(v->argument, sizeof v->argument,
-             "with pilot, a first search of at most N states finds invariants that let it "
-             "delete more");
+    snprintf(v->form, sizeof v->form, "%s[,size=N]", kind->name);
   } else if (kind->argument != NULL) {
     snprintf(v->form, sizeof v->form, "%s[:%s]", kind->name, kind->argument);
     snprintf(v->argument, sizeof v->argument, "%s: %s, %u to %u", kind->argument,

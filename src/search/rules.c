@@ -112,14 +112,6 @@ static bool forgets_without_predecessors(const struct rules_case *c) {
          (c->asked & RULES_NO_PREDECESSORS);
 }
 
-static bool pilots_and_saves(const struct rules_case *c) {
-  return (c->asked & RULES_PILOT) && (c->asked & RULES_CHECKPOINT);
-}
-
-static bool pilots_and_checks(const struct rules_case *c) {
-  return (c->asked & RULES_PILOT) && (c->asked & (RULES_CHECKED | RULES_CHECKS_POR));
-}
-
 static bool rebuilds_without_predecessors(const struct rules_case *c) {
   return (c->search->store.rebuild.variants & STORE_BACKWARD) &&
          (c->asked & RULES_NO_PREDECESSORS);
@@ -478,14 +470,6 @@ const struct rule rules[] = {
      "model ({why not backward})",
      "use --forget {forgetting forward}", "--forget pseudo-root --ltl []x<9",
      "--forget in-degree --ltl []x<9", false},
-    {"pilot, checkpoint", pilots_and_saves,
-     "a checkpoint cannot save the invariants that the pilot search infers", "leave out :pilot",
-     "--forget pseudo-root:pilot --checkpoint c", "--forget pseudo-root --checkpoint c", false},
-    {"pilot, checked", pilots_and_checks,
-     "the invariants that a pilot search infers may be false, so --self-check and --check "
-     "cannot be used with it",
-     "leave out :pilot", "--forget pseudo-root:pilot --self-check",
-     "--forget pseudo-root --self-check", false},
     {"store, backward", rebuilds_without_predecessors,
      "--store {store}:backward needs the predecessors of states, which cannot be computed for "
      "this model ({why not backward})",

@@ -38,7 +38,6 @@ enum rules_asked {
   RULES_CHECKS_APPLIED = 8192,   /* a reduction is both applied and tested by --check */
   RULES_NAMED = 16384,           /* --ltl or --claim */
   RULES_NO_PREDECESSORS = 32768, /* the model or product is known to have no predecessors */
-  RULES_PILOT = 65536,           /* invariants inferred by a pilot search are assumed */
   RULES_SWARM = 131072,          /* several runs are made in parallel */
   RULES_SERIAL = 262144,         /* the model is known not to be thread-safe */
   RULES_RANKS = 524288,          /* the partitions are the ranks of --mpi */

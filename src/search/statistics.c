@@ -52,8 +52,6 @@ static const struct record_field sequential[] = {
     FIELD("sweep.rounds", sweep.rounds, 216),
     FIELD("first.is_used", first.is_used, 224),
     FIELD("first.is_whole", first.is_complete, 225),
-    FIELD("first.is_pilot", first.is_pilot, 226),
-    FIELD("first.has_held", first.has_held, 227),
     FIELD("first.visited", first.visited, 232),
     FIELD("first.events", first.events, 240),
     FIELD("first.bytes", first.bytes, 248),

@@ -28,10 +28,8 @@ struct search_forgetting {
 struct search_first { /* the preliminary search that counts in-degrees */
   bool is_used;
   bool is_complete; /* it reached every state */
-  bool is_pilot;    /* it inferred invariants instead of counting */
-  bool has_held;    /* no later state violated them */
   uint64_t visited, events;
-  uint64_t bytes; /* the size of the counters or the observed values */
+  uint64_t bytes; /* the size of the counters */
   double seconds;
 };
 

@@ -1,6 +1,6 @@
 ts_lib = static_library('ts', files(
-  'assuming.c', 'before.c', 'claim.c', 'codec.c', 'control.c', 'facts.c', 'forward.c', 'hash.c', 'independence.c', 'list.c',
-  'movers.c', 'observed.c', 'pack.c', 'patch.c', 'paths.c', 'describe/midway.c', 'describe/profile.c',
+  'before.c', 'claim.c', 'codec.c', 'control.c', 'facts.c', 'forward.c', 'hash.c', 'independence.c', 'list.c',
+  'movers.c', 'pack.c', 'patch.c', 'paths.c', 'describe/midway.c', 'describe/profile.c',
   'quotient.c', 'representative.c', 'sets.c', 'symmetry.c', 'symmetry_goals.c', 'symmetry_keys.c', 'ts.c',
   'unmatched.c', 'words.c', 'drawn.c', 'reductions.c', 'samples.c', 'starts.c', 'survey.c', 'stepper.c', 'recorder.c',
   'restricted.c',

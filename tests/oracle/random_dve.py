@@ -206,17 +206,14 @@ def differences(args, path, want, seed):
 
 def backward(args, path, want, seed):
     """States go that are not reached again, which needs the events that lead to each; --self-check tests these. Breadth-first,
-    and of the other orders two for each model, by turns; so of the stores that go backward one. Once with a pilot, which sees only
-    a part of every third model."""
+    and of the other orders two for each model, by turns; so of the stores that go backward one."""
     with open(path, encoding="ascii") as f:
         if "system sync" in f.read():
             return
     others = ("dfs", "bbfs:4", "alt:2,1", "random", "best:pseudo-root")
     plain = ["pseudo-root", *(["--self-check"] if args.self_check else [])]
     listed = [*plain, "--memory", "1G"]  # with a limit the lists are compiled, too
-    pilot = ["pseudo-root:pilot" + ("=%d" % max(want["states"] * 3 // 4, 1) if seed % 3 == 0 else "")]
-    for order, way in (("bfs", plain), (others[seed % 5], listed), (others[(seed + 1 + seed // 5 % 4) % 5], plain),
-                       (("bfs", *others)[seed // 3 % 6], pilot)):
+    for order, way in (("bfs", plain), (others[seed % 5], listed), (others[(seed + 1 + seed // 5 % 4) % 5], plain)):
         got = ask(args, path, order, "--keep-going", "--forget", *way)
         states = got["states"]
         figures = [("states", states["visited"]), ("events", got["events"]), ("deadlocks", got["deadlocks"])]

@@ -61,7 +61,6 @@ CASES = {
 }
 
 WAYS = [(order, ["--forget", "pseudo-root"]) for order in ("bfs", "dfs", "best:pseudo-root")]
-WAYS += [("bfs", ["--forget", "pseudo-root:pilot"])]
 WAYS += [("bfs", ["--forget", "pseudo-root", "--memory", "1G"])]  # with a limit the lists are compiled, too
 WAYS += [(order, ["--store", "comback:hash=4+cache=0+anchors=0+backward" + more])
          for order, more in (("bfs", ""), ("dfs", "+shorten"))]

@@ -2,14 +2,14 @@
 """--forget pseudo-root on real models, against the search that forgets nothing.
 
     once.py [--cairn PROGRAM] [--dve STATES] [--nets N] [--promela N] [--limits] [--orders LIST]
-            [--pilot] [--reduce LIST] [--table FILE] [MODEL…]
+            [--reduce LIST] [--table FILE] [MODEL…]
 
 All BEEM models of at most --dve states, the --nets smallest nets, and the --promela smallest models in Promela,
 each in every order: the states visited must be exactly those of the full search, each once; events, deadlocks and
 errors must be the same. --limits: then again with room for 50, 30 and 10 % of the most states that were stored;
 a search that ends must have the same verdict and at least as many visits and deadlocks, exactly as many if it did not go
 on as state caching; one that gives up must say why. Searches that visit 100 times as many states as there are fail unless --limits restricts their room. What
-the program refuses is counted by its words. --pilot: all with pseudo-root:pilot.
+the program refuses is counted by its words.
 --reduce: both searches with these reductions and in the same order (so not in best:pseudo-root);
 with por take orders other than bfs and dfs, which choose
 otherwise where nothing is forgotten. --table adds a line for each search. Without the reference models all is
@@ -69,7 +69,7 @@ class Run:
 
     def search(self, name, words, plain, order, size=None):
         """The answer, or None; counts what came of it."""
-        forget = "pseudo-root" + (":pilot" if self.args.pilot else "") + ("" if size is None else ",size=%d" % size)
+        forget = "pseudo-root" + ("" if size is None else ",size=%d" % size)
         bound = ["--max-visits", str(100 * plain["states"]["stored"])]
         got = reference.ask(self.args, words, [*PLAIN, *bound, "--order", order, "--forget", forget])
         key = "limited" if size else "whole"
@@ -122,7 +122,6 @@ def main():
     parser.add_argument("--promela", type=int, default=0, dest="most_promela")
     parser.add_argument("--orders", default=ORDERS)
     parser.add_argument("--limits", action="store_true")
-    parser.add_argument("--pilot", action="store_true")
     parser.add_argument("--reduce")
     parser.add_argument("--table")
     parser.add_argument("models", nargs="*")

@@ -50,7 +50,6 @@ unit_tests = [
   ['coarse_sets', [search_lib, ts_lib, base_lib]],
   ['recall', [search_lib, store_lib, ts_lib, base_lib]],
   ['seen', [search_lib, store_lib, ts_lib, base_lib]],
-  ['observed', [ts_lib, base_lib]],
   ['path', [search_lib, store_lib, ts_lib, base_lib]],
   ['farkas', [net_lib, ts_lib, base_lib]],
   ['net_audit', [net_lib, ts_lib, base_lib]],

@@ -180,7 +180,7 @@ bool runs_grow(struct runs *r) {
   r->lacks_slots = false;
   const uint32_t slots = native_more_slots(r->unreduced->loaded->model);
   struct variant *larger =
-      variants_take(&r->variants, (struct variant_key){.layout_size = slots}, NULL);
+      variants_take(&r->variants, (struct variant_key){.layout_size = slots});
   if (larger != NULL) {
     r->exploration.layout_size = slots;
     r->unreduced = larger;

@@ -168,12 +168,13 @@ static void choose_bits(struct search_options *search, const struct search_resul
     search->store.parameter = store_best_bits(store->table_bits, first->stats.stored);
 }
 
-/* Runs one search; a tentative one skips the pilot. Returns as attempt_search() does. */
+/* Runs one search. Returns as attempt_search() does. */
 static bool search_once(struct attempt *a, bool is_tentative, struct search_result *result) {
   struct budget *budget = attempt_budget(a);
   if (!is_tentative)
-    return pilot_search(&a->plan->methods.pilot, a->system.ts, &a->search, budget, result);
-  search_run_once(a->system.ts, &a->search, budget, result);
+    search_run(a->system.ts, &a->search, budget, result);
+  else
+    search_run_once(a->system.ts, &a->search, budget, result);
   return result->limit != SEARCH_PROCESS_SLOTS;
 }
 

@@ -377,7 +377,7 @@ static struct variant *take_full(struct replay *r, bool keeps_paths) {
   key.observed = key.observed ? LOADED_WHOLE : LOADED_UNOBSERVED;
   const bool ignored = r->variants->ignores_deadline;
   r->variants->ignores_deadline = true;
-  *full = variants_take(r->variants, key, NULL);
+  *full = variants_take(r->variants, key);
   r->variants->ignores_deadline = ignored;
   if (*full != NULL && *full != &r->variants->first && *full != r->searched)
     variants_retire(r->variants, *full);

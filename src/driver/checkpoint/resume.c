@@ -100,7 +100,6 @@ static bool same_store(const struct side *requested, const struct side *saved) {
 static bool same_forgetting(const struct side *requested, const struct side *saved) {
   const struct search_forget_options *a = &requested->search.forget, *b = &saved->search.forget;
   return a->kind == b->kind && a->cache_size == b->cache_size && a->parameter == b->parameter &&
-         requested->methods.pilot.stage == saved->methods.pilot.stage &&
          same_expression(requested->methods.strategy_text, saved->methods.strategy_text);
 }
 

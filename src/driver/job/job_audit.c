@@ -221,7 +221,7 @@ static void run_audit(struct job *job, struct attempt *a, struct audit_result *r
                                   .conditions = a->variant->key.conditions};
   struct variant *full =
       !changes_model(l) ? NULL
-      : key.conditions  ? variants_take(&job->variants, key, NULL)
+      : key.conditions  ? variants_take(&job->variants, key)
                         : variants_take_brief(&job->variants, 0, key.layout_size, l->observed);
   task.unreduced = full != NULL ? full->loaded->ts : changes_model(l) ? NULL : l->ts;
   audit_run(&task, l->budget, result);

@@ -374,8 +374,7 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
                           const struct variant_key *key) {
   assert(request->task < job->plan->n_tasks);
   assert(!request->is_short || request->stage == PLAN_PROBE);
-  struct variant *variant =
-      variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
+  struct variant *variant = variants_take(&job->variants, *key);
   return variant != NULL ? begin(job, request, variant)
                          : job_fail(job, request, job->variants.status, job->variants.why);
 }

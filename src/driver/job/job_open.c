@@ -27,8 +27,6 @@ void job_open(struct job *job) {
   job->variants.invariant = plan->invariant;
   job->variants.n_invariants = plan->n_invariants;
   job->settings.layout_size = job->variants.first.key.layout_size;
-  /* What a pilot observes is compiled into the model, or else added by a wrapper. */
-  plan->methods.pilot.wraps = !loaded_is_compiled(l);
   tasks_init(&job->tasks);
   job->executed = ARENA_ARRAY(l->arena, ts_notes(l->ts->shape)->n_statements + 1, uint8_t);
 }

@@ -169,8 +169,7 @@ static void retire_first(struct job *job) {
   for (uint32_t i = 0; i < job->plan->n_tasks; i++) {
     const struct variant_key key = job_variant_key(job, i, PLAN_MAIN);
     if (tasks_is_open(&job->tasks, i) && key.reductions == first.reductions &&
-        key.control == first.control && key.layout_size == first.layout_size &&
-        job->plan->methods.pilot.observed == NULL)
+        key.control == first.control && key.layout_size == first.layout_size)
       return;
   }
   if (loaded_is_compiled(job->plan->loaded))

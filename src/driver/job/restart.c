@@ -204,8 +204,6 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
   return lacks_memory && may_fit_unreduced(job, request, a) ? RESTART_UNREDUCED : RESTART_NONE;
 }
 
-/* A result is invalid if the attempt ran out of process slots, was a pilot, or refuted the
- * pilot's guesses. */
 enum restart restart_reason(const struct job *job, const struct job_request *request,
                             const struct attempt *a, bool is_valid) {
   if (a->result.is_tied)
@@ -213,7 +211,7 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
   if (may_have_unfair_cycle(a) || has_admitted_failure(a))
     return RESTART_EXACT;
   if (!is_valid)
-    return a->result.limit == SEARCH_PROCESS_SLOTS ? RESTART_PROCESS_SLOTS : RESTART_PILOT;
+    return RESTART_PROCESS_SLOTS;
   if (why_unmerged(a) != NULL)
     return RESTART_UNMERGED;
   if (a->result.covered > 0 && a->result.verdict == SEARCH_VERIFIED &&
@@ -227,15 +225,6 @@ enum restart restart_reason(const struct job *job, const struct job_request *req
 static void raise_layout_size(struct job_settings *settings, uint32_t slots) {
   if (slots > settings->layout_size)
     settings->layout_size = slots;
-}
-
-/* The invariants that the pilot search observed refer to the old layout of the state, so it has
- * to run again. */
-static void repeat_pilot(struct pilot *pilot) {
-  if (pilot->stage == PILOT_NONE)
-    return;
-  pilot_close(pilot);
-  pilot->stage = PILOT_DUE;
 }
 
 /* Switches a task between automatic threads and one. The plan's line says so; without a plan, a
@@ -384,11 +373,9 @@ static void lead_alone(struct job *job, const struct attempt *a, bool is_unreduc
   checkpoint_note_exhausted(job->checkpoint, &a->search);
 }
 
-/* No later search uses a variant that assumes a pilot's invariants or has too few process
- * slots. */
+/* No later search uses a variant that has too few process slots. */
 static void drop_attempt(struct job *job, struct attempt *a) {
-  if (loaded_is_compiled(a->variant->loaded) &&
-      (a->variant->assumed != NULL || a->result.limit == SEARCH_PROCESS_SLOTS))
+  if (loaded_is_compiled(a->variant->loaded) && a->result.limit == SEARCH_PROCESS_SLOTS)
     variants_retire(&job->variants, a->variant);
   tasks_drop(&job->tasks, a);
 }
@@ -398,7 +385,6 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
   assert(a == job->tasks.active);
   switch (reason) {
   case RESTART_NONE:
-  case RESTART_PILOT:      /* pilot_search() has advanced its stage */
   case RESTART_AUDIT:      /* job_distrust() has ruled out the reduction */
   case RESTART_MORE_RANKS: /* the next division has them */
     break;
@@ -422,7 +408,6 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     break;
   case RESTART_WIDER_COUNTERS:
     raise_layout_size(&job->settings, widen_next_bits(a));
-    repeat_pilot(&job->plan->methods.pilot);
     break;
   case RESTART_MORE_MEMORY:
   case RESTART_UNREDUCED:

@@ -14,7 +14,6 @@ enum restart {
   RESTART_ONE_RANK,       /* embedded C has made the states valid in one rank only */
   RESTART_EXACT,          /* a search that admitted more runs may have found a spurious error */
   RESTART_PROCESS_SLOTS,  /* more processes are alive than the state has slots for */
-  RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */
   RESTART_UNMERGED,       /* statement merging may have hidden a state or a cycle */
   RESTART_UNCOVERED,      /* skipped states may have matched more of a specification */
   RESTART_WIDER_COUNTERS, /* a place of a net overflowed its counter (widen.h) */

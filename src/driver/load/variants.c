@@ -43,12 +43,7 @@ static bool compile(struct variants *v, struct variant *variant) {
   }
   if (!loaded_copy(l, &original, v->ignores_deadline))
     return false;
-  if (key->conditions)
-    return loaded_compile(l, false);
-  l->model->assumed = variant->assumed;
-  const bool fine = loaded_compile(l, l->config.model.records_cuts);
-  l->model->assumed = NULL;
-  return fine;
+  return loaded_compile(l, !key->conditions && l->config.model.records_cuts);
 }
 
 static void close_variant(struct variants *v, struct variant *variant) {
@@ -62,8 +57,7 @@ static void close_variant(struct variants *v, struct variant *variant) {
 }
 
 /* Compiles and links in a new variant. NULL on failure, which v->status and v->why describe. */
-static struct variant *add(struct variants *v, struct variant_key key,
-                           const struct observed *assumed) {
+static struct variant *add(struct variants *v, struct variant_key key) {
   v->status = EXIT_INCONCLUSIVE;
   if (ts_memory_is_unique(v->first.loaded->ts->memory)) {
     snprintf(v->why, sizeof v->why,
@@ -76,8 +70,7 @@ static struct variant *add(struct variants *v, struct variant_key key,
   snprintf(v->why, sizeof v->why, "%s", LOADED_NO_MEMORY);
   if (variant == NULL)
     return NULL;
-  *variant = (struct variant){
-      .next = v->first.next, .key = key, .assumed = assumed, .loaded = &variant->copy};
+  *variant = (struct variant){.next = v->first.next, .key = key, .loaded = &variant->copy};
   v->first.next = variant;
   const uint64_t before = budget_used(v->first.loaded->budget, BUDGET_MODEL);
   const bool fine = compile(v, variant);
@@ -95,22 +88,20 @@ static struct variant *add(struct variants *v, struct variant_key key,
 
 /* Nets with their own claims differ only in layout_size and slice. */
 static bool has_key(const struct variants *v, const struct variant *variant,
-                    struct variant_key key, const struct observed *assumed) {
+                    struct variant_key key) {
   if (loaded_is_compiled(v->first.loaded) || key.conditions || variant->key.conditions)
-    return variant->loaded->ts != NULL && variant->assumed == assumed &&
-           memcmp(&variant->key, &key, sizeof key) == 0;
+    return variant->loaded->ts != NULL && memcmp(&variant->key, &key, sizeof key) == 0;
   return variant->key.layout_size == key.layout_size && variant->key.slice == key.slice;
 }
 
-struct variant *variants_take(struct variants *v, struct variant_key key,
-                              const struct observed *assumed) {
+struct variant *variants_take(struct variants *v, struct variant_key key) {
   const bool has_several =
       loaded_is_compiled(v->first.loaded) || loaded_net(v->first.loaded) != NULL;
   struct variant *variant = &v->first;
-  while (has_several && variant != NULL && !has_key(v, variant, key, assumed))
+  while (has_several && variant != NULL && !has_key(v, variant, key))
     variant = variant->next;
   if (variant == NULL)
-    variant = add(v, key, assumed);
+    variant = add(v, key);
   if (variant != NULL)
     variant->users++;
   return variant;
@@ -161,5 +152,5 @@ struct variant *variants_take_brief(struct variants *v, unsigned reductions,
                                .layout_size = layout_size,
                                .is_brief = 1,
                                .observed = observed};
-  return variants_take(v, key, NULL);
+  return variants_take(v, key);
 }

@@ -22,8 +22,7 @@ struct variant_key {
 struct variant {
   struct variant *next;
   struct variant_key key;
-  const struct observed *assumed; /* a pilot's observations, or NULL */
-  struct loaded *loaded;          /* the original, or `copy` */
+  struct loaded *loaded; /* the original, or `copy` */
   struct loaded copy;
   struct profile *profile; /* shared by its searches; may be NULL */
   uint64_t bytes;          /* about what its model takes; 0 for the first variant */
@@ -53,7 +52,7 @@ void variants_open(struct variants *, struct loaded *);
 /* Returns the variant with this key, compiling it if necessary, and adds a user to it. NULL
  * after a failure, which is not printed. A model that is neither compiled nor a net has only
  * one variant. */
-struct variant *variants_take(struct variants *, struct variant_key, const struct observed *);
+struct variant *variants_take(struct variants *, struct variant_key);
 /* NULL is allowed. */
 void variants_release(struct variants *, struct variant *);
 /* Declares that no further search will use the variant. It is closed once it has no users. */

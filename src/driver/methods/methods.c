@@ -279,30 +279,12 @@ static const char *read_size(const char *rest, struct search_options *search) {
   return NULL;
 }
 
-/* Parses ":pilot[=N]" and advances *rest. */
-static bool read_pilot(struct pilot *pilot, const char **rest) {
-  static const char word[] = ":pilot";
-  if (strncmp(*rest, word, strlen(word)) != 0)
-    return false;
-  *rest += strlen(word);
-  pilot->stage = PILOT_DUE;
-  if (**rest != '=')
-    return **rest == '\0' || **rest == ',';
-  ++*rest;
-  return number(rest, ",", &pilot->states) && pilot->states > 0;
-}
-
 /* Parses "NAME[:N][,size=N]" for methods that forget only states that cannot be reached
  * again. */
 static const char *read_forget_once(struct methods *m, struct loaded *l, const char *text,
                                     const char *rest, struct search_options *search) {
   const struct forget_kind *kind = search->forget.kind;
   uint64_t n = 0;
-  if (*rest == ':' && (kind->traits & FORGET_BACKWARD) && !read_pilot(&m->pilot, &rest))
-    return arena_printf(l->arena,
-                        "--forget %.60s: %s takes no strategy; only pilot or pilot=N may "
-                        "follow the colon, where N is a number of states",
-                        text, kind->name);
   if (*rest == ':' && kind->argument != NULL) {
     rest++;
     if (!number(&rest, ",", &n) || n < kind->least || n > kind->most)
@@ -461,11 +443,10 @@ static const char *judge(struct methods *m, const struct config *config, struct 
   const unsigned both = l->reductions & l->checked ? RULES_CHECKS_APPLIED : 0u;
   const unsigned merged = (l->reductions & REDUCE_MERGE) ? RULES_MERGED : 0u;
   l->how.lists_predecessors = lists_often(config, search);
-  const unsigned pilot = m->pilot.stage == PILOT_NONE ? 0u : RULES_PILOT;
   const unsigned renamed = l->names_symmetry ? RULES_SYMMETRY : 0u;
   m->combination = (struct rules_case){
       .search = search,
-      .asked = config->methods.asked | merged | both | pilot | renamed,
+      .asked = config->methods.asked | merged | both | renamed,
       .memory = memory,
       .explicit_option = config->plan.is_symbolic ? explicit_option(config, l, search) : NULL};
   l->merging = search->fairness == SEARCH_UNFAIR ? TS_MERGE_DEFAULT : TS_MERGE_FAIR;

@@ -3,7 +3,6 @@
 #define CAIRN_DRIVER_METHODS_METHODS_H
 
 #include "driver/load/loader.h"
-#include "driver/methods/pilot.h"
 
 #include "search/forget/forget.h"
 #include "search/forget/strategy.h"
@@ -23,7 +22,6 @@ struct methods {
   uint32_t order_expression;           /* index into loaded.measure, or TS_NONE */
   uint32_t first_progress, n_progress; /* the range of --progress in loaded.measure */
   uint32_t level;                      /* the level of --progress auto, or TS_NONE */
-  struct pilot pilot;
   struct rules_case combination;
   const struct rule *broken; /* the rule that refuses the combination, or NULL */
 };

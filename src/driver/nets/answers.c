@@ -21,7 +21,7 @@ struct variant *answers_wide_net(struct job_nets *nets) {
   const bool may_widen = l->ts->shape->n_faults > 0 && !l->config.nets.has_fixed_bits;
   for (key.layout_size = 32; may_widen && nets->wide_net == NULL && key.layout_size > 8;
        key.layout_size /= 2)
-    nets->wide_net = variants_take(nets->tasks->variants, key, NULL);
+    nets->wide_net = variants_take(nets->tasks->variants, key);
   if (nets->wide_net == NULL)
     nets->wide_net = &nets->tasks->variants->first;
   return nets->wide_net;

@@ -457,8 +457,7 @@ const char *plan_omission(const struct plan *p) {
 
 bool plan_allows_restart(const struct plan *plan) {
   const struct config *config = plan->config;
-  return config->methods.runs == 1 && plan->methods.pilot.stage == PILOT_NONE &&
-         config->checks.named == 0 && !config->checks.of_model &&
+  return config->methods.runs == 1 && config->checks.named == 0 && !config->checks.of_model &&
          ts_external(plan->loaded->ts) == NULL;
 }
 

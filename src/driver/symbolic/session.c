@@ -409,7 +409,7 @@ static bool open_engine(struct job_sets *sets) {
   const struct plan *plan = sets->plan;
   const bool is_tentative = !plan->config->plan.is_symbolic;
   struct session *s = ARENA_NEW(plan->loaded->arena, struct session);
-  struct variant *v = variants_take(sets->tasks->variants, key_of(sets), NULL);
+  struct variant *v = variants_take(sets->tasks->variants, key_of(sets));
   if (v == NULL)
     return false;
   s->variant = v;

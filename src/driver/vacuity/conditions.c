@@ -145,7 +145,7 @@ static bool load(struct tests *t, unsigned reductions, bool wants_control) {
       .layout_size = MAX_OF(sets->saved.layout_size, sets->tasks->settings->layout_size),
       .conditions = t->client->listing};
   unload(t);
-  t->variant = variants_take(sets->tasks->variants, key, NULL);
+  t->variant = variants_take(sets->tasks->variants, key);
   t->out->lacks_memory |= t->variant == NULL && !stop_is_due(sets->stop);
   return t->variant != NULL;
 }

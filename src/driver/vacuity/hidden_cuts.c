@@ -121,7 +121,7 @@ void hidden_cuts_search(const struct job_sets *sets) {
     return;
   const struct variant_key key = {
       .layout_size = MAX_OF(sets->saved.layout_size, tasks->settings->layout_size)};
-  struct variant *const plain = variants_take(tasks->variants, key, NULL);
+  struct variant *const plain = variants_take(tasks->variants, key);
   if (plain == NULL)
     return;
   jmp_buf out_of_memory;

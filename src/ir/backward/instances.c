@@ -227,9 +227,7 @@ bool undo_open_instances(struct undo *u, const struct ir_model *m,
   bool *looked = ARENA_ARRAY(m->arena, s->flat->plain->n_processes + (size_t)1, bool);
   for (uint32_t i = 0; i < s->flat->plain->n_processes; i++)
     looked[i] = s->flat->instance[i].is_sole_template;
-  /* The NULL forgoes values observed by the pilot search: it sees only stored states, and a
-   * step may end inside an event. */
-  u->bounds = bounds_find(u->model, all->actions, shape, all->steps, NULL);
+  u->bounds = bounds_find(u->model, all->actions, shape, all->steps);
   u->pairs = pairs_find(u->model, all->actions, shape, all->steps, u->bounds, looked);
   return true;
 }

@@ -202,14 +202,10 @@ static void fill_fields(struct walk *w, uint32_t k, uint32_t i, uint32_t n) {
 }
 
 /* False if the row has two values that cannot occur together (ir/values/pairs.h). That usually
- * leaves only one channel length, which saves enumerating the messages for the others. Pairs
- * that the pilot search observed (`assumed`) hold only in stored states, so they are not used
- * if the event's last action, w->path[0], may follow other steps. */
+ * leaves only one channel length, which saves enumerating the messages for the others. */
 static bool is_length_possible(const struct walk *w) {
   const struct undo *u = w->u;
-  return u->pairs == NULL ||
-         (u->model->assumed != NULL && u->instances->may_follow[w->path[0]]) ||
-         pairs_allow(u->pairs, &w->row, w->now);
+  return u->pairs == NULL || pairs_allow(u->pairs, &w->row, w->now);
 }
 
 /* Enumerates the contents of the process's channels, from channel i on. */

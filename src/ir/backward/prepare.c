@@ -1,9 +1,8 @@
 /* prepare.c - analyses a model once and builds the tables (struct undo) that predecessors.c
  * uses.
  *
- * Bounds and pairs filter out unreachable predecessors. They come from static analysis, or from
- * what the pilot search observed. The actions are sorted by target location, since only those
- * into a current one are undone.
+ * Bounds and pairs filter out unreachable predecessors. The actions are sorted by target
+ * location, since only those into a current one are undone.
  */
 #include "ir/backward/walk.h"
 
@@ -141,7 +140,7 @@ static const struct undo *make_unfiltered(const struct undo *u, const struct ir_
 
 /* Prepares a model without instances. `moving` is its actions without the joint step. Bounds do
  * not relate two processes, so those computed from single edges also hold in a synchronous
- * system. Pairs do not, unless they were observed. */
+ * system. Pairs do not. */
 static void open_plain(struct undo *u, const struct ir_model *m,
                        const struct ir_actions *actions) {
   const struct ts_shape *shape = u->shape;
@@ -153,10 +152,8 @@ static void open_plain(struct undo *u, const struct ir_model *m,
   u->model = m;
   u->actions = actions;
   u->steps = steps;
-  u->bounds =
-      bounds_find(m, &moving, shape, steps,
-                  m->assumed == NULL ? NULL : bounds_assumed(m->assumed, shape, m->arena));
-  if (!m->synchronous || m->assumed != NULL)
+  u->bounds = bounds_find(m, &moving, shape, steps);
+  if (!m->synchronous)
     u->pairs = pairs_find(m, &moving, shape, steps, u->bounds, NULL);
   u->is_plain = is_plain(m);
   u->commits = any_committed(m);

@@ -37,7 +37,6 @@ struct analysis { /* the working state; each execution of an action is a round *
   struct read_set *reads; /* what the current action reads */
   uint32_t *read, *grew;  /* [set]: the last round in which it was read, and grew */
   struct result_cache *cache;
-  const struct values *assumed;
   bool changed;
 };
 
@@ -298,25 +297,19 @@ static void widen_fully(struct bounds *b, uint32_t slot, struct values *set) {
   *set = is_signed ? values_between(-half, half - 1) : values_between(0, 2 * half - 1);
 }
 
-/* Adds values to set `which` of a slot, and widens it if it has grown too often. Except in
- * channels, f->assumed limits the values, and replaces widening. The union over all locations
- * is kept up to date. */
+/* Adds values to set `which` of a slot, and widens it if it has grown too often. The union over
+ * all locations is kept up to date. */
 static void grow(struct analysis *f, uint32_t slot, uint32_t which,
                  const struct values *values) {
   struct bounds *b = f->b;
-  const bool is_assumed =
-      f->assumed != NULL && b->shape->variable[b->shape->slot[slot].variable].channel == 0;
-  const struct values more = is_assumed ? values_intersect(values, &f->assumed[slot]) : *values;
-  if (!values_unite(&b->set[which], &more))
+  if (!values_unite(&b->set[which], values))
     return;
   f->changed = true;
   f->grew[which] = f->round;
-  const bool is_too_much = ++b->n_growths[which] > MAX_GROWTH || f->work > MAX_WORK;
-  if (is_too_much && is_assumed)
-    values_unite(&b->set[which], &f->assumed[slot]);
-  else if (f->work > MAX_WORK)
+  b->n_growths[which]++;
+  if (f->work > MAX_WORK)
     widen_fully(b, slot, &b->set[which]);
-  else if (is_too_much)
+  else if (b->n_growths[which] > MAX_GROWTH)
     b->set[which] = values_widened(&b->set[which]);
   if (values_unite(&b->set[bounds_any_location(b, slot)], &b->set[which]))
     f->grew[bounds_any_location(b, slot)] = f->round;
@@ -479,14 +472,13 @@ static bool **initial_locations(const struct ir_model *m) {
 }
 
 const struct bounds *bounds_find(const struct ir_model *m, const struct ir_actions *actions,
-                                 const struct ts_shape *shape, const struct small_steps *steps,
-                                 const struct values *assumed) {
+                                 const struct ts_shape *shape,
+                                 const struct small_steps *steps) {
   struct bounds *b = bounds_open(m, actions, shape, steps);
   bool **reached = initial_locations(m);
   const uint32_t most = small_steps_max_temporaries(steps, actions->n);
   struct read_set *reads = arena_array(m->arena, actions->n + (size_t)1, sizeof *reads);
   struct analysis f = {.b = b,
-                       .assumed = assumed,
                        .now = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, struct values),
                        .stamp = ARENA_ARRAY(m->arena, shape->n_slots + (size_t)1, uint32_t),
                        .temporary = ARENA_ARRAY(m->arena, most, struct values),

@@ -47,19 +47,12 @@ static inline uint32_t bounds_any_location(const struct bounds *b, uint32_t slot
   return b->first[slot + 1] - 1;
 }
 
-/* Runs the analysis in the model's arena. `steps` has an entry for each action. `assumed`, if
- * not NULL, limits for each slot the values that it may have after any action. */
+/* Runs the analysis in the model's arena. `steps` has an entry for each action. */
 const struct bounds *bounds_find(const struct ir_model *, const struct ir_actions *,
-                                 const struct ts_shape *, const struct small_steps *steps,
-                                 const struct values *assumed);
+                                 const struct ts_shape *, const struct small_steps *steps);
 
 /* Trivial bounds: each slot may have every value of its type. */
 const struct bounds *bounds_of_types(const struct ir_model *, const struct ts_shape *);
-
-/* Returns the values that a pilot search observed for each slot, as `assumed` for
- * bounds_find(). */
-const struct values *bounds_assumed(const struct observed *, const struct ts_shape *,
-                                    struct arena *);
 
 /* The possible values of the slot, given the locations in `state`. */
 const struct values *bounds_at(const struct bounds *, uint32_t slot, const uint8_t *state);

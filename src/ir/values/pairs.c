@@ -648,12 +648,6 @@ static bool find_all(struct pairs_search *s, const struct ir_actions *actions,
 const struct pairs *pairs_find(const struct ir_model *m, const struct ir_actions *actions,
                                const struct ts_shape *shape, const struct small_steps *steps,
                                const struct bounds *bounds, const bool *tracked) {
-  if (m->assumed != NULL) {
-    struct pairs *assumed = pairs_open(m, shape, bounds, tracked);
-    if (assumed != NULL)
-      pairs_assume(assumed, m->assumed);
-    return assumed;
-  }
   struct arena *arena = m->arena;
   struct pairs_search s = {.model = m, .shape = shape};
   s.p = pairs_open(m, shape, bounds, tracked);

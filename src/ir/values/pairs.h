@@ -66,10 +66,6 @@ const struct pairs *pairs_find(const struct ir_model *, const struct ir_actions 
                                const struct ts_shape *, const struct small_steps *steps,
                                const struct bounds *, const bool *tracked);
 
-/* Fills an empty table with the pairs that a pilot search observed. pairs_find() does this if
- * the model has `assumed`. */
-void pairs_assume(struct pairs *, const struct observed *);
-
 /* Sets now[number] to the index of each tracked slot's value in the state. */
 void pairs_read(const struct pairs *, const struct partial_state *, uint8_t *now);
 /* True if each changed slot is compatible with all known slots of the state. `now` holds the

@@ -127,14 +127,11 @@ static void print_forgotten(const struct search_result *r, FILE *out) {
     print_kept(f, out);
   }
   if (f->first.is_used)
-    fprintf(out, "first pass  %s state%s, %s event%s in %s%s; %s of %s\n",
+    fprintf(out, "first pass  %s state%s, %s event%s in %s%s; %s of counters\n",
             number_grouped(f->first.visited).at, number_plural(f->first.visited),
             number_grouped(f->first.events).at, number_plural(f->first.events),
             number_seconds(f->first.seconds).at, f->first.is_complete ? "" : ", not all",
-            number_bytes(f->first.bytes).at,
-            !f->first.is_pilot  ? "counters"
-            : f->first.has_held ? "invariants, which held"
-                                : "invariants, which did not hold: searched again without");
+            number_bytes(f->first.bytes).at);
   if (f->sweep.is_used)
     fprintf(out,
             "sweep-line  %s persistent state%s, %s round%s; at most %s state%s of one class\n",

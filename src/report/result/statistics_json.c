@@ -291,10 +291,7 @@ static void write_first_pass(struct json *json, const struct search_stats *f) {
   json_put_unsigned(json, "counters", f->first.bytes);
   json_put_bool(json, "complete", f->first.is_complete);
   json_put_unsigned(json, "uncounted", f->forgetting.uncounted);
-  if (f->first.is_pilot)
-    json_put_bool(json, "held", f->first.has_held);
-  else
-    json_put_null(json, "held");
+  json_put_null(json, "held");
   json_close_object(json);
 }
 

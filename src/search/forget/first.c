@@ -32,7 +32,9 @@ static uint32_t answered(void *context, struct rows *rows, uint32_t from, uint32
   return to;
 }
 
-struct search_options first_options(const struct search_options *options) {
+/* The options of a first search for these: hash compaction, no forgetting, checkpoints or
+ * parent links, and half of the time limit. */
+static struct search_options first_options(const struct search_options *options) {
   struct search_options first = *options;
   first.store = (struct search_store_options){.kind = store_by_name(FIRST_STORE),
                                               .hash_bits = options->store.hash_bits};
@@ -49,8 +51,9 @@ struct search_options first_options(const struct search_options *options) {
   return first;
 }
 
-bool first_is_complete(const struct search_options *options,
-                       const struct search_result *result) {
+/* True if neither a limit nor an error ended the search. */
+static bool first_is_complete(const struct search_options *options,
+                              const struct search_result *result) {
   return result->limit == SEARCH_NO_LIMIT &&
          (result->error.kind == SEARCH_NO_ERROR || options->keep_going);
 }

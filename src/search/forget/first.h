@@ -24,10 +24,4 @@ bool first_begin(struct first *, const struct search_options *, struct budget *)
 void first_done(struct first *, const struct search_result *);
 void first_end(struct first *);
 
-/* The options of a first search for these: hash compaction, no forgetting, checkpoints or
- * parent links, and half of the time limit, or all of it if checkpoints are written. */
-struct search_options first_options(const struct search_options *);
-/* True if neither a limit nor an error ended such a search. */
-bool first_is_complete(const struct search_options *, const struct search_result *);
-
 #endif

@@ -190,7 +190,7 @@ def check_forgetting_refused(t):
             (["--forget", "cache:fog"], "a strategy is a list"),
             (["--forget", "cache:near+far"], "only one of"), (["--forget", "cache:near+entry+in-degree"], "do not fit together"),
             (["--forget", "pseudo-root", "--ltl", "[] x < 9"], "cannot be computed for this model"), (["--forget", "pseudo-root:3"], "takes no strategy"),
-            (["--forget", "pseudo-root:pilots"], "only pilot or pilot=N may follow"), (["--forget", "pseudo-root:pilot=0"], "a number of states"),
+            (["--forget", "pseudo-root:pilot"], "takes no strategy"),
             (["--forget", "pseudo-root,size=x"], "number of states"), (["--forget", "pseudo-root,5"], "size=N"),
             (["--forget", "in-degree:4"], "a number from 8 to 36"), (["--forget", "in-degree:age"], "a number from 8 to 36"),
             (["--forget", "in-degree,size=5"], "takes no size"), (["--forget", "in-degree:12+"], "a number from 8 to 36"),

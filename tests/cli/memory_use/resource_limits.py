@@ -149,10 +149,9 @@ def check_slurms_grant_is_kept(t):
 
 def check_a_first_search_leaves_time_for_the_second(t):
     t.file("m.dve", ENDLESS)
-    for way in ["in-degree", "pseudo-root:pilot"]:
-        _, got = t.timed(2, "--forget", way, "m.dve")
-        # The second search has run. bench/timing.py measures how the time is shared.
-        assert not got["first_pass"]["complete"] and got["states"]["visited"] > 0, (way, got)
+    _, got = t.timed(2, "--forget", "in-degree", "m.dve")
+    # The second search has run. bench/timing.py measures how the time is shared.
+    assert not got["first_pass"]["complete"] and got["states"]["visited"] > 0, got
 
 
 def check_time_limit_in_a_first_search_with_a_checkpoint(t):

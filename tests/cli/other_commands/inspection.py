@@ -289,9 +289,8 @@ def check_common_steps_go_backward(t):
     info = json.loads(t.run("info", "--backward", "--json", "-", "s.dve").stdout)
     assert info["backward"]["can"] and info["backward"]["counted_by_code"] == 0, info["backward"]
     assert info["actions"][-1]["undone"] == {"how": "limited", "states": 50}, info["actions"][-1]
-    for how in (["pseudo-root", "--self-check"], ["pseudo-root:pilot"]):
-        states = json.loads(t.run("check", "--forget", *how, "--json", "-", "s.dve").stdout)["states"]
-        assert (states["visited"], states["kept_unreached"], states["kept_full"]) == (25, 0, 0), states
+    states = t.check("--forget", "pseudo-root", "--self-check", "s.dve")["states"]
+    assert (states["visited"], states["kept_unreached"], states["kept_full"]) == (25, 0, 0), states
     answer = json.loads(t.run("check", "--store", "comback:hash=4+cache=0+anchors=0+backward", "--json", "-", "s.dve").stdout)
     assert answer["states"]["stored"] == 25, answer["states"]
 

@@ -184,15 +184,13 @@ def check_states_that_are_not_reached_again(t):
     assert (got["visited"], got["stored"]) == (10, 0), got
 
 
-def check_a_pilot_of_a_net(t):
+def check_a_marking_with_an_unreachable_predecessor_stays(t):
     """The key is dropped at b only, so it is never gone while the token is at a. No sum of tokens shows that."""
     t.file("m.pnml", net(place("key", 1) + place("gone") + place("a", 1) + place("b") + transition("move") + transition("drop") +
                          arc("a", "move") + arc("move", "b") + arc("key", "drop") + arc("b", "drop") + arc("drop", "b") + arc("drop", "gone")))
-    words = ["m.pnml", "--property", "safety", "--forget"]
-    plain, whole, cut = (t.check(*words, "pseudo-root" + more) for more in ("", ":pilot", ":pilot=1"))
-    assert [(got["states"]["visited"], got["states"]["stored"]) for got in (plain, whole, cut)] == [(3, 1), (3, 0), (3, 1)]
-    assert whole["first_pass"]["held"] and not cut["first_pass"]["held"]
-    assert plain["marking"] == whole["marking"] == cut["marking"] == {"most": 2, "most_in_place": 1}
+    got = t.check("m.pnml", "--property", "safety", "--forget", "pseudo-root")
+    assert (got["states"]["visited"], got["states"]["stored"]) == (3, 1), got["states"]
+    assert got["marking"] == {"most": 2, "most_in_place": 1}
 
 
 @large
@@ -691,7 +689,7 @@ def check_formulas_that_are_refused(t):
 def check_counters_are_widened(t):
     t.file("m.pnml", net(place("q") + transition("t") + arc("t", "q", 300) +
                          arc("q", "t", 70000).replace("<arc ", '<arc type="inhibitor" ')))
-    for words in ([], ["--threads", "2"], ["--forget", "pseudo-root:pilot"], ["--keep-going"]):
+    for words in ([], ["--threads", "2"], ["--forget", "pseudo-root"], ["--keep-going"]):
         assert t.check("m.pnml", *words)["states"]["reached"] == 235, words
     t.run("check", "m.pnml", "--ltl", "<> q > 70000")
     assert "STATES 235" in t.run("check", "m.pnml", "--queries", "StateSpace").stdout

@@ -24,8 +24,7 @@ VARIANTS = {
     "order": [],
     "store": ["automaton:bytes", "comback:backward", "comback:numbers+anchors=0+cache=0", "bitstate:1,1K"],
     "reduce": ["edge-lean --action-order reverse", "edge-lean,chain"],
-    "forget": ["cache,size=60", "pseudo-root:pilot", "pseudo-root:pilot=5", "pseudo-root,size=16",
-               "sweep-line --progress a"],
+    "forget": ["cache,size=60", "pseudo-root,size=16", "sweep-line --progress a"],
 }
 OTHERS = [["--engine explicit", "--engine symbolic", "--plan auto", "--plan none"], ["--threads 2", "--runs 2"],
           ["--self-check", "--check independence", "--keep-going", "--no-parents", "--max-states 9", "--max-depth 3"]]
@@ -108,7 +107,7 @@ def check_nets(t):
     net = f"{t.source}/models/philosophers.pnml"
     with open(net, encoding="utf-8") as file:
         model = "m.pnml", file.read(), "eat == 2", "eat == 3"
-    methods = ["--forget pseudo-root", "--forget pseudo-root:pilot", "--order best:pseudo-root", "--store comback",
+    methods = ["--forget pseudo-root", "--order best:pseudo-root", "--store comback",
                "--reduce edge-lean --plan none"]
     compare_all(t, [model], zip(methods), len(methods))
 
