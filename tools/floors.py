@@ -56,7 +56,7 @@ MAY_INCLUDE = {
 # it the folder may hold only headers, which are shared by all its subfolders.
 ORDER = {
     "driver": ["config", "load", "lines", "refine", "cluster", "methods", "plan", "checkpoint", "output", "observe", "attempt", "job", "nets",
-               "symbolic", "vacuity", "schedule", "."],
+               "symbolic", "examine", "schedule", "."],
     "ir": ["model", "layout", "weak", "deps", "opt", "symmetry", "step", "explain", "values", "backward"],
     "net": [".", "decide"],
     "native/emit": ["common", "static", "dynamic", "backward", "."],
@@ -77,12 +77,12 @@ PRIVATE = {"search/cycles": {"search/engine.c", "driver/plan/plan.c", "driver/pl
                              "driver/nets/soundness.c", "search/shorten/around.c", "search/shorten/shorten.c"},
            "driver/job/state.h": {"driver/job", "driver/state.h", "driver/exploration.c", "driver/summary.c"},
            "driver/state.h": {f"driver/{name}.c" for name in (
-               "driver", "state", "loading", "planning", "searching", "judging", "reporting", "passes", "readings",
-               "job_file", "follow")}}
+               "driver", "state", "loading", "planning", "searching", "judging", "examining", "reporting", "passes",
+               "readings", "job_file", "follow")}}
 # They resolve the options, compare them with a checkpoint's or a language's, change them for a pass, or guard outputs.
 COMMAND_LINES = ("driver/config/", "driver/checkpoint/resume.c", "driver/load/applicable.c", "driver/load/buffers.c",
                  "driver/lines/", "driver/output/outputs.c", "driver/output/target.c")
-OPTION_VALUE = re.compile(r"\bstruct option_value\b|\[OPTION_|\boptions_(?:next|has_value|any_given)\(")
+OPTION_VALUE = re.compile(r"\bstruct option_value\b|\bis_for_spin\b|\[OPTION_|\boptions_(?:next|has_value|any_given)\(")
 SYSTEM = "base/system"
 # Only this file starts child processes, through SYSTEM.
 STARTER = "base/process.c"

@@ -1,4 +1,4 @@
-/* driver.c - one verification, in the five stages of docs/architecture.md. Each stage has its
+/* driver.c - one verification, in the six stages of docs/architecture.md. Each stage has its
  * own file, which state.h names. */
 #include "driver/driver.h"
 
@@ -18,6 +18,7 @@ struct driver *driver_run(const struct driver_request *request) {
     driver_abandon(d);
   } else if (driver_load(d) && driver_plan(d) && driver_search(d)) {
     driver_judge(d);
+    driver_examine(d);
     driver_report(d);
   }
 

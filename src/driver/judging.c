@@ -7,7 +7,6 @@
 #include "driver/output/print.h"
 #include "driver/plan/expect.h"
 #include "driver/refine/refinement.h"
-#include "driver/schedule/schedule.h"
 
 #include "base/clock.h"
 #include "base/exit_status.h"
@@ -25,7 +24,7 @@ static void explain_error(struct driver *d, const struct attempt *shown) {
   arena_guard(d->loaded.arena, NULL);
 }
 
-static void record_costs(struct driver *d) {
+void driver_record_costs(struct driver *d) {
   const struct budget *budget = d->loaded.budget;
   struct outcome *outcome = d->outcome;
   outcome->parse_seconds = d->job.variants.parse_seconds;
@@ -70,8 +69,7 @@ void driver_print_messages(struct driver *d) {
     fprintf(d->plan.o->messages, "note: %s\n", d->summary.native.remark);
 }
 
-/* Returns the attempt to report, or NULL if there is none. */
-static struct attempt *summarise(struct driver *d) {
+struct attempt *driver_summarise(struct driver *d) {
   d->summary = (struct summary){0};
   summary_make(&d->summary, &d->job, &d->sets);
   if (d->summary.shown == NULL)
@@ -86,29 +84,6 @@ static struct attempt *summarise(struct driver *d) {
   d->result.passes_within_bound = passes_within_bound(d);
   d->result.is_unique = ts_memory_is_unique(d->loaded.ts->memory);
   return d->summary.shown;
-}
-
-/* A failed audit in these tests withdraws proofs, and with them the findings about them. */
-static void test_vacuity(struct driver *d) {
-  schedule_test_vacuity(&d->scheduler);
-  if (d->job.audit.has_withdrawn) {
-    d->vacuity.n = 0;
-    summarise(d);
-    record_costs(d);
-  }
-  d->outcome->vacuity = d->vacuity;
-}
-
-static void answer_questions(struct driver *d, const struct outcome_parts *parts) {
-  const struct ts_shape *shape = d->loaded.ts->shape;
-  d->outcome->values = d->values.set;
-  d->outcome->n_values = d->values.n;
-  for (uint32_t i = 0; i < d->summary.n_answers && parts != NULL; i++) {
-    struct outcome_claim *answer = &d->summary.answer[i];
-    for (uint32_t k = 0; k < shape->n_claims && answer->verdict == OUTCOME_VIOLATED; k++)
-      if (answer->name == shape->claim[k].name)
-        answer->parts = parts[k];
-  }
 }
 
 /* Finds the first trail that was written, unless the reported search has one. */
@@ -128,7 +103,7 @@ static void collect_trails(struct driver *d, const struct attempt *shown) {
 
 /* Of several passes, only the one that is reported prints its warnings, later. */
 void driver_judge(struct driver *d) {
-  struct attempt *shown = summarise(d);
+  struct attempt *shown = driver_summarise(d);
   if (shown == NULL) {
     if (!d->summary.blames_claim) /* the verdict says that */
       loaded_fail(&d->loaded, EXIT_INCONCLUSIVE, "%s", d->outcome->reason);
@@ -142,13 +117,6 @@ void driver_judge(struct driver *d) {
     d->outcome->replayed = shown->system.base;
     d->outcome->budget = d->loaded.budget;
   }
-  value_sets_search(&d->values, &d->sets, false);
-  hidden_cuts_search(&d->sets);
-  const struct outcome_parts *parts = conjuncts_examine(&d->sets);
-  progress_end(&d->job.reporter.line);
-  record_costs(d);
-  test_vacuity(d);
-  answer_questions(d, parts);
 }
 
 void driver_revise(struct driver *d, void (*change)(struct driver *, const struct driver *),
@@ -159,8 +127,8 @@ void driver_revise(struct driver *d, void (*change)(struct driver *, const struc
   } else {
     arena_guard_fallback(d->loaded.arena, &d->out_of_memory);
     change(d, other);
-    summarise(d);
-    record_costs(d);
+    driver_summarise(d);
+    driver_record_costs(d);
     d->outcome->vacuity = (struct outcome_vacuity){0};
     d->outcome->cpu = &d->cpu;
     expect_judge(&d->plan, d->summary.answer, d->summary.n_answers, d->outcome);

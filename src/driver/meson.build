@@ -1,6 +1,6 @@
 patterns = files(is_browser ? 'lines/no_patterns.c' : 'lines/patterns.c')
 driver_lib = static_library('driver', patterns, files(
-  'driver.c', 'exploration.c', 'follow.c', 'job_file.c', 'judging.c', 'loading.c', 'passes.c', 'planning.c', 'readings.c',
+  'driver.c', 'exploration.c', 'follow.c', 'job_file.c', 'examining.c', 'judging.c', 'loading.c', 'passes.c', 'planning.c', 'readings.c',
   'reporting.c', 'searching.c', 'single_claim.c', 'state.c', 'summary.c',
   'config/config.c', 'config/front_end.c',
   'attempt/attempt.c', 'attempt/continuation.c', 'attempt/judge.c', 'attempt/lift.c', 'attempt/numbered.c', 'attempt/replay.c',
@@ -25,6 +25,6 @@ driver_lib = static_library('driver', patterns, files(
   'schedule/nets.c', 'schedule/plain.c', 'schedule/probes.c', 'schedule/restarts.c', 'schedule/rounds.c', 'schedule/slices.c',
   'schedule/schedule.c', 'schedule/symbolic.c', 'schedule/turns.c', 'schedule/waiting.c',
   'symbolic/finding.c', 'symbolic/net_results.c', 'symbolic/results.c', 'symbolic/session.c',
-  'vacuity/conditions.c', 'vacuity/conjuncts.c', 'vacuity/vacuity.c', 'vacuity/value_sets.c',
-  'vacuity/hidden_cuts.c',
+  'examine/conditions.c', 'examine/conjuncts.c', 'examine/vacuity.c', 'examine/value_sets.c',
+  'examine/hidden_cuts.c',
 ), include_directories: include, c_args: [version_flag] + traced, dependencies: external, override_options: cold)

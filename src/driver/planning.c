@@ -33,8 +33,7 @@ static bool note_missing_plan(void *context, const struct search_stats *stats) {
 static void watch_missing_plan(struct driver *d) {
   const struct config *config = d->plan.config;
   d->displaces_plan = stages_displaced_by(&d->loaded);
-  if (d->displaces_plan == NULL || d->plan.o->is_for_spin || config->output.is_quiet ||
-      d->checkpoint.resume != NULL || config->plan.is_symbolic)
+  if (d->displaces_plan == NULL || d->checkpoint.resume != NULL || config->plan.is_symbolic)
     return;
   d->client = d->job.reporter.client;
   d->job.reporter.client.progress = note_missing_plan;

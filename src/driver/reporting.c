@@ -1,4 +1,4 @@
-/* reporting.c - the fifth stage: completes the outcome, and shows it in the forms that the
+/* reporting.c - the sixth stage: completes the outcome, and shows it in the forms that the
  * client asks for. See state.h and driver.h. */
 #include "driver/state.h"
 

@@ -5,12 +5,12 @@
 
 #include "driver/cluster/cluster.h"
 #include "driver/driver.h"
+#include "driver/examine/examine.h"
 #include "driver/job/state.h"
 #include "driver/load/buffers.h"
 #include "driver/nets/job_nets.h"
 #include "driver/schedule/scheduler.h"
 #include "driver/summary.h"
-#include "driver/vacuity/vacuity.h"
 
 #include "report/trail/why.h"
 
@@ -61,13 +61,14 @@ static inline bool driver_is_follower(const struct driver *d) {
   return d->plan.ranks != NULL && d->plan.ranks->me > 0;
 }
 
-/* The five stages. Those that return false end the run, and the outcome has their reason. */
+/* The six stages. Those that return false end the run, and the outcome has their reason. */
 
-bool driver_load(struct driver *);   /* loading.c */
-bool driver_plan(struct driver *);   /* planning.c */
-bool driver_search(struct driver *); /* searching.c */
-void driver_judge(struct driver *);  /* judging.c */
-void driver_report(struct driver *); /* reporting.c */
+bool driver_load(struct driver *);    /* loading.c */
+bool driver_plan(struct driver *);    /* planning.c */
+bool driver_search(struct driver *);  /* searching.c */
+void driver_judge(struct driver *);   /* judging.c */
+void driver_examine(struct driver *); /* examining.c */
+void driver_report(struct driver *);  /* reporting.c */
 
 /* state.c */
 
@@ -89,6 +90,10 @@ void driver_end(struct driver *);
 
 /* judging.c */
 
+/* Makes the outcome from the results of the tasks. Returns the attempt to report, or NULL. */
+struct attempt *driver_summarise(struct driver *);
+/* Gives the outcome the time, memory and totals so far. */
+void driver_record_costs(struct driver *);
 void driver_print_messages(struct driver *);
 /* Lets `change` withdraw results of a driver that has searched, and sums them up again. */
 void driver_revise(struct driver *, void (*change)(struct driver *, const struct driver *),

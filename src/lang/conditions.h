@@ -1,7 +1,7 @@
 /* conditions.h - the conditions of a property that should hold in some reachable state.
  *
  * If one of them never does, the property passes vacuously. Each becomes a claim for
- * `[] !condition`, which driver/vacuity/ tests in a search of its own. The fairness premises of
+ * `[] !condition`, which driver/examine/ tests in a search of its own. The fairness premises of
  * a formula become one claim with pairs, which some run should meet. The rules are in
  * docs/tasks/liveness.md.
  *

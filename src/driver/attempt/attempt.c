@@ -468,7 +468,8 @@ bool attempt_judge(struct attempt *a) {
   a->search.reduce.check = NULL;
   if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL && !is_for_goal(a))
     outcome->reason = plan_omission(plan);
-  if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL && !plan->o->is_for_spin)
+  if (a->result.verdict == SEARCH_VERIFIED && outcome->reason == NULL &&
+      !plan->config->model.trusts_c_memory)
     outcome->reason = judge_c_memory(l);
   observers_report(&a->observers, a->task, l, outcome);
   if (outcome->reason == NULL && a->result.error.kind >= SEARCH_UNBOUNDED)

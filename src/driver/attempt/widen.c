@@ -8,6 +8,8 @@
 
 #include "net/pump.h"
 
+#include <assert.h>
+
 enum {
   FIRST_WORK = 1 << 14, /* for a pump before a search */
   MIN_WORK = 1 << 20,   /* the least for a pump after a search */
@@ -16,11 +18,9 @@ enum {
   FIRST_BITS = 8        /* the width of a counter at first */
 };
 
-/* The net, if a counter can overflow and --token-bits does not fix the width; else NULL. */
-static const struct net_model *net_to_widen(const struct attempt *a) {
+bool widen_applies(const struct attempt *a) {
   const struct net_model *net = loaded_net(a->variant->loaded);
-  const bool is_fixed = a->plan->config->nets.has_fixed_bits;
-  return net != NULL && !is_fixed && net->shape->n_faults > 0 ? net : NULL;
+  return net != NULL && !a->plan->config->nets.has_fixed_bits && net->shape->n_faults > 0;
 }
 
 /* The only model error of a net is an overflow. */
@@ -98,9 +98,8 @@ static void look_for_pump_after(struct attempt *a, const struct net_model *net,
 
 /* Returns whether the result is valid, as attempt_search() does. */
 bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
-  const struct net_model *net = net_to_widen(a);
-  if (net == NULL)
-    return attempt_search(a, is_tentative);
+  assert(widen_applies(a));
+  const struct net_model *net = loaded_net(a->variant->loaded);
   struct pump pump = {0};
   if (may_end_early(a) && pump_find(net, FIRST_WORK, deadline, &pump))
     return search_with_known_pump(a, is_tentative, &pump);
@@ -122,7 +121,7 @@ bool widen_is_unbounded(const struct net_model *net, uint64_t work, double deadl
 static bool is_unbounded(const struct attempt *a, double deadline) {
   if (a->result.error.kind == SEARCH_UNBOUNDED || a->result.error.kind == SEARCH_MODEL_ERROR)
     return a->result.error.kind == SEARCH_UNBOUNDED;
-  return widen_is_unbounded(net_to_widen(a), a->result.work, deadline);
+  return widen_is_unbounded(loaded_net(a->variant->loaded), a->result.work, deadline);
 }
 
 /* A layout size of 0 stands for counters of FIRST_BITS. */
@@ -132,6 +131,6 @@ uint32_t widen_next_bits(const struct attempt *a) {
 }
 
 bool widen_is_needed(const struct attempt *a, double deadline) {
-  return net_to_widen(a) != NULL && has_overflowed(a) && widen_next_bits(a) <= WIDEN_MAX_BITS &&
+  return widen_applies(a) && has_overflowed(a) && widen_next_bits(a) <= WIDEN_MAX_BITS &&
          !is_unbounded(a, deadline);
 }

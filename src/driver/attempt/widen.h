@@ -1,8 +1,5 @@
 /* widen.h - handles places of a net that overflow their counters: proves them unbounded, or
- * gives them more bits.
- *
- * This applies only to nets, and not with --token-bits.
- */
+ * gives them more bits. */
 #ifndef CAIRN_DRIVER_ATTEMPT_WIDEN_H
 #define CAIRN_DRIVER_ATTEMPT_WIDEN_H
 
@@ -10,8 +7,12 @@
 
 enum { WIDEN_MAX_BITS = 32 }; /* the widest counter */
 
-/* Calls attempt_search(). If that ends at an overflow or runs out of memory, and a firing
- * sequence proves a place unbounded, that proof becomes the result's error. */
+/* True if the model is a net in which a counter can overflow, and --token-bits does not fix its
+ * width. */
+bool widen_applies(const struct attempt *);
+/* Replaces attempt_search() for such a net. If the search ends at an overflow or runs out of
+ * memory, and a firing sequence proves a place unbounded, that proof becomes the result's
+ * error. */
 bool widen_search(struct attempt *, bool is_tentative, double deadline);
 /* True if the search must restart with wider counters: one overflowed, can still grow, and no
  * place is proved unbounded. */

@@ -45,6 +45,8 @@ static struct config_model model_of(const struct options *o) {
                                .merges_values = v[OPTION_FULL_BUFFER].number == TS_FULL_MERGES,
                                .allows_c = v[OPTION_ALLOW_C].given,
                                .warns_of_truncation = warns,
+                               .is_promela = o->is_for_spin,
+                               .trusts_c_memory = o->is_for_spin,
                                .records_cuts = warns || !(o->is_for_spin || o->is_mutant)};
 }
 
@@ -80,7 +82,8 @@ static struct config_properties properties_of(const struct options *o) {
       .fairness = (enum search_fairness)v[OPTION_FAIRNESS].number,
       .names_fairness = v[OPTION_FAIRNESS].given,
       .exempt = list_of(o, OPTION_UNFAIR),
-      .skips_vacuity = (v[OPTION_WARN].number & OPTIONS_WARN_NO_VACUITY) != 0,
+      .prefers_claim_errors = !o->is_for_spin,
+      .skips_vacuity = o->is_for_spin || (v[OPTION_WARN].number & OPTIONS_WARN_NO_VACUITY) != 0,
       .fails_if_vacuous = v[OPTION_FAIL_VACUOUS].given};
 }
 
@@ -96,26 +99,30 @@ static struct config_cores cores_of(const struct options *o) {
 
 static struct config_limits limits_of(const struct options *o) {
   const struct option_value *v = o->value;
-  return (struct config_limits){.names_memory = v[OPTION_MEMORY].given,
-                                .names_visits = v[OPTION_MAX_VISITS].given,
-                                .names_disk = v[OPTION_DISK].given,
-                                .memory = v[OPTION_MEMORY].number,
-                                .visits = v[OPTION_MAX_VISITS].number,
-                                .disk = v[OPTION_DISK].number,
-                                .disk_folder = text_of(&v[OPTION_DISK_FOLDER]),
-                                .states = v[OPTION_MAX_STATES].number,
-                                .depth = v[OPTION_MAX_DEPTH].number,
-                                .errors = v[OPTION_MAX_ERRORS].number,
-                                .seconds = v[OPTION_TIME].seconds,
-                                .keeps_going = options_keep_going(o),
-                                .fails_fast = v[OPTION_FAIL_FAST].given};
+  return (struct config_limits){
+      .names_memory = v[OPTION_MEMORY].given,
+      .names_visits = v[OPTION_MAX_VISITS].given,
+      .forbids_disk = o->is_for_spin || (v[OPTION_DISK].given && v[OPTION_DISK].number == 0),
+      .memory = v[OPTION_MEMORY].number,
+      .visits = v[OPTION_MAX_VISITS].number,
+      .disk = v[OPTION_DISK].number,
+      .disk_folder = text_of(&v[OPTION_DISK_FOLDER]),
+      .states = v[OPTION_MAX_STATES].number,
+      .depth = v[OPTION_MAX_DEPTH].number,
+      .errors = v[OPTION_MAX_ERRORS].number,
+      .seconds = v[OPTION_TIME].seconds,
+      .keeps_going = options_keep_going(o),
+      .fails_fast = v[OPTION_FAIL_FAST].given};
 }
 
-static struct config_output output_of(const struct option_value *v) {
+static struct config_output output_of(const struct options *o) {
+  const struct option_value *v = o->value;
   return (struct config_output){.is_quiet = v[OPTION_QUIET].given,
                                 .has_details = v[OPTION_DETAILS].given,
                                 .has_stats = v[OPTION_STATS].given,
                                 .has_profile = v[OPTION_PROFILE].given,
+                                .shows_progress = !v[OPTION_QUIET].given && !o->is_for_spin,
+                                .samples_profile = !o->is_for_spin,
                                 .diagnostics =
                                     (enum options_diagnostics)v[OPTION_DIAGNOSTICS].number,
                                 .trail = text_of(&v[OPTION_TRAIL]),
@@ -170,6 +177,9 @@ static struct config_methods methods_of(const struct options *o, const struct co
       .runs = (uint32_t)v[OPTION_RUNS].number,
       .no_parents = v[OPTION_NO_PARENTS].given,
       .allows_lossy = v[OPTION_ALLOW_LOSSY].given,
+      .may_sort = !o->is_for_spin,
+      .prefers_dfs_for_c = o->is_for_spin,
+      .reduces_less = c->limits.keeps_going && !o->is_for_spin,
       .asked = rules_asked(o, c),
       .explicit_only = name_of(FIRST_GIVEN(
           o, OPTION_ORDER, OPTION_STORE, OPTION_FORGET, OPTION_ACTION_ORDER, OPTION_PROGRESS,
@@ -207,7 +217,7 @@ static struct config_plan plan_of(const struct options *o, const struct config *
   if (v[OPTION_PLAN].given) {
     p.is_manual = v[OPTION_PLAN].number != OPTIONS_PLAN_AUTO;
     p.is_demanded = !p.is_manual;
-  } else if (!names_method) {
+  } else if (!names_method && !o->is_for_spin && !c->output.is_quiet) {
     p.displaced_by =
         name_of(FIRST_GIVEN(o, OPTION_ALL_TRAILS, OPTION_MAX_ERRORS, OPTION_KEEP_GOING));
   }
@@ -228,7 +238,7 @@ struct config config_resolve(const struct options *o) {
                .checks_underlying = v[OPTION_UNDERLYING_NET].given,
                .shortcuts =
                    v[OPTION_SHORTCUTS].given ? (unsigned)v[OPTION_SHORTCUTS].number : ~0u},
-      .output = output_of(v)};
+      .output = output_of(o)};
   c.methods = methods_of(o, &c);
   c.plan = plan_of(o, &c);
   return c;

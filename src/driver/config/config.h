@@ -28,6 +28,9 @@ struct config_model {
   enum ts_reading reading;
   bool merges_values; /* --full-buffer merge */
   bool allows_c, warns_of_truncation;
+  bool is_promela; /* whatever the name of its file */
+  /* C memory that changes outside the state gets a warning, instead of ruling out a proof. */
+  bool trusts_c_memory;
   bool records_cuts; /* for those warnings, or for the notes of a proof */
 };
 
@@ -44,6 +47,7 @@ struct config_properties {
   enum search_fairness fairness;
   bool names_fairness;
   struct config_list exempt; /* the processes of --unfair */
+  bool prefers_claim_errors; /* a claim that fails on the way to another error replaces that */
   bool skips_vacuity, fails_if_vacuous;
 };
 
@@ -57,14 +61,19 @@ struct config_methods {
   uint64_t store_size, move_after, seed;
   uint32_t runs;
   bool no_parents, allows_lossy;
-  unsigned asked;            /* the RULES_ flags of search/rules.h that options alone decide */
+  bool may_sort;          /* the store `auto` may migrate to `sorted` */
+  bool prefers_dfs_for_c; /* the default order is dfs if embedded C has external state, as in
+                             Spin */
+  bool reduces_less;      /* `auto` gives claims only the basic reductions, to count errors */
+  unsigned asked;         /* the RULES_ flags of search/rules.h that options alone decide */
   const char *explicit_only; /* names an option that the symbolic engine cannot honour */
 };
 
 struct config_plan {
   bool is_demanded; /* --plan auto */
   bool is_manual;   /* the options rule out the plan, whatever the model */
-  /* Names an option that counts errors, if only such options make the command manual. */
+  /* Names an option that counts errors, if only such options make the command manual and a
+   * note is to say so. */
   const char *displaced_by;
   bool names_property; /* some option says what is to be checked */
   /* What the options leave of the plan: */
@@ -85,7 +94,7 @@ struct config_cores {
 };
 
 struct config_limits {
-  bool names_memory, names_visits, names_disk;
+  bool names_memory, names_visits, forbids_disk;
   uint64_t memory, visits, disk;
   const char *disk_folder;
   uint64_t states, depth, errors;
@@ -108,6 +117,8 @@ struct config_nets {
 
 struct config_output {
   bool is_quiet, has_details, has_stats, has_profile;
+  bool shows_progress;  /* in a line, and in a note before a counterexample is shortened */
+  bool samples_profile; /* searches keep the samples for a profile and its advice */
   enum options_diagnostics diagnostics;
   const char *trail, *json, *junit;
   bool writes_all_trails, forces;

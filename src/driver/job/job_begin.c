@@ -80,7 +80,7 @@ static bool show_progress(void *context, const struct search_stats *stats) {
 static void announce_error(void *context, const struct ts_shape *shape, uint32_t n_events) {
   struct job *job = context;
   const struct options *o = job->plan->o;
-  if (job->plan->config->output.is_quiet || o->is_for_spin || job->plan->queries.n > 0 ||
+  if (!job->plan->config->output.shows_progress || job->plan->queries.n > 0 ||
       job->tasks.active->is_announced || job->plan->tests_guesses ||
       job->plan->config->model.merges_values)
     return;
@@ -130,7 +130,7 @@ static struct disk disk_of(const struct plan *plan, const struct search_options 
       limits->disk_folder != NULL ? limits->disk_folder : disk_default_folder();
   const uint64_t memory =
       plan->cluster != NULL ? plan->cluster->memory : budget_limit(plan->loaded->budget);
-  if (plan->o->is_for_spin || (limits->names_disk && limits->disk == 0))
+  if (limits->forbids_disk)
     return (struct disk){0};
   if (system_is_in_memory(folder))
     return (struct disk){.is_in_memory = true};
@@ -187,7 +187,7 @@ void job_connect(struct job *job, struct attempt *a) {
     return;
   search->disk = disk_of(job->plan, search);
   search->store.may_sort = a->stage == PLAN_MAIN && !a->only_proves &&
-                           !job->plan->o->is_for_spin &&
+                           job->plan->config->methods.may_sort &&
                            !may_be_lossy(job, tasks_of(&job->tasks, a));
   search->store.has_disk_fallback = has_disk_fallback(job->plan, search);
   search->sorted = note_sorted;
@@ -200,7 +200,7 @@ static struct profile *profile_of(const struct plan *plan, const struct job_requ
   const bool has_own = plan->threads.n > 1 && a->role == ATTEMPT_NESTED &&
                        a->stage == PLAN_PROBE && request->siblings == SEARCH_AS_FIRED;
   struct profile **profile = has_own ? &a->descent.profile : &a->variant->profile;
-  if (*profile == NULL && !plan->o->is_for_spin)
+  if (*profile == NULL && plan->config->output.samples_profile)
     *profile = profile_open(a->variant->loaded->ts->shape, plan->loaded->budget,
                             plan->config->output.has_profile);
   return *profile;

@@ -38,7 +38,8 @@ static const struct attempt *same_violation(const struct job_tasks *tasks,
 /* Makes the counterexample end where its error first shows. */
 static void trim(const struct plan *plan, struct attempt *a) {
   const struct claim *claim = plan_claim(plan, a->task);
-  if (!plan->o->is_for_spin && (claim == NULL || claim->question == NULL) &&
+  if (plan->config->properties.prefers_claim_errors &&
+      (claim == NULL || claim->question == NULL) &&
       judge_is_of_system(a->outcome.system, &a->result.error))
     claim_end_blame(a->system.base, &a->result.error, a->n_merged > 0, plan->loaded->budget);
   else

@@ -250,7 +250,8 @@ void job_run_search(struct job_run *run) {
   const uint64_t left = budget_left_nominal(budget) + a->bytes;
   if (run->deadline > 0)
     a->search.limit.seconds = search_seconds_until(run->end);
-  run->is_valid = widen_search(a, run->request.is_tentative, run->deadline);
+  run->is_valid = widen_applies(a) ? widen_search(a, run->request.is_tentative, run->deadline)
+                                   : attempt_search(a, run->request.is_tentative);
   if (r->error.kind != SEARCH_NO_ERROR || run->request.slot == NULL) {
     search_discard(a->suspended);
     a->suspended = NULL;

@@ -14,9 +14,9 @@ static const double ANNOUNCE_SECONDS = 2;
 FILE *reporter_log_for(const struct options *o, const struct progress_client *client) {
   const struct config_output output = config_resolve(o).output;
   const bool is_for_people = o->messages == stderr && client->progress == NULL &&
-                             !o->is_for_spin && !SYSTEM_IS_BROWSER &&
+                             !SYSTEM_IS_BROWSER &&
                              output.diagnostics == OPTIONS_DIAGNOSTICS_TEXT;
-  return is_for_people && client->terminal == NULL && !output.is_quiet ? stderr : NULL;
+  return is_for_people && client->terminal == NULL && output.shows_progress ? stderr : NULL;
 }
 
 static void count_properties(const struct job_tasks *tasks, struct progress_job *all) {

@@ -81,7 +81,7 @@ static bool may_fit_exactly(const struct plan *plan, const struct attempt *a) {
   exact.store.allow_lossy = false;
   return a->search.store.allow_lossy && a->result.ended_by == SEARCH_MEMORY &&
          a->result.next_kind != NULL && a->stage == PLAN_MAIN && rules_may_sort(&exact) &&
-         exact.disk.folder != NULL && !plan->o->is_for_spin && plan->ranks == NULL &&
+         exact.disk.folder != NULL && plan->ranks == NULL &&
          ts_external(plan->loaded->ts) == NULL;
 }
 

@@ -43,8 +43,8 @@ void restart_without_reductions(struct job *);
  * finished task needs. */
 void restart_clear_memory(struct job *);
 
-/* Why the finished attempt must be repeated. `is_valid` is the result of widen_search(), which
- * passes on that of attempt_search(). Changes no setting. */
+/* Why the finished attempt must be repeated. `is_valid` is the result of attempt_search().
+ * Changes no setting. */
 enum restart restart_reason(const struct job *, const struct job_request *,
                             const struct attempt *, bool is_valid);
 

@@ -91,10 +91,9 @@ static inline bool loaded_runs_c(const struct loaded *l) {
 }
 
 /* True if claims and fairness get only the basic reductions: those of an old checkpoint, and
- * those that `auto` chooses where errors are counted, except for `cairn spin`. */
+ * those that `auto` chooses where errors are counted. */
 static inline bool loaded_keeps_basic(const struct loaded *l) {
-  return l->how.legacy.is_basic ||
-         (l->config.limits.keeps_going && l->named == 0 && !l->o->is_for_spin);
+  return l->how.legacy.is_basic || (l->config.methods.reduces_less && l->named == 0);
 }
 
 #endif

@@ -347,7 +347,7 @@ static bool read_source(struct loaded *l) {
   if (l->source == NULL)
     return loaded_fail(l, clock_stop_requested() ? EXIT_INCONCLUSIVE : EXIT_INVALID, "%s: %s",
                        l->path, why);
-  l->language = language_of_file(l->o->is_for_spin ? "model.pml" : l->path);
+  l->language = language_of_file(l->config.model.is_promela ? "model.pml" : l->path);
   const char *format = l->language == NULL ? dialect_other_format(l->source) : NULL;
   if (format != NULL)
     return loaded_fail(

@@ -187,7 +187,7 @@ static void add_idle_marks(const struct loaded *l, const struct outcome *complet
 }
 
 /* Warns if embedded C changed memory that is not part of the state, in any compiled variant of
- * the model. Only pan needs this, whose verdict ignores such memory. */
+ * the model. */
 static void add_untracked(const struct variants *variants, struct diag *diag) {
   const struct variant *changed = &variants->first;
   while (changed != NULL && !ts_memory_has_changed(changed->loaded->ts))
@@ -217,7 +217,7 @@ void print_warnings(const struct variants *variants, const struct loaded *search
   if (setjmp(out_of_memory) == 0) {
     arena_guard(l->arena, &out_of_memory);
     struct diag *diag = diag_open(l->arena);
-    if (l->o->is_for_spin)
+    if (l->config.model.trusts_c_memory)
       add_untracked(variants, diag); /* first, since the next repeats the initial values */
     add_truncations(l, searched->ts, outcome, diag);
     add_endless(l, outcome, diag);

@@ -133,15 +133,16 @@ static bool forces_dfs(const struct plan *p) {
 }
 
 /* Without --order, chooses an order that the engine supports. The runs of a swarm differ most
- * if they are depth-first. Where pan can make only one search, that has Spin's order. */
+ * if they are depth-first. */
 static const struct frontier_kind *order_of(const struct plan *p, const struct engine *engine) {
   if (p->config->methods.names_order)
     return p->search.order.kind;
   const bool varies =
       p->threads.is_swarm && !p->config->methods.no_parents && p->config->limits.depth == 0;
-  const bool is_as_spin = p->o->is_for_spin && ts_external(p->loaded->ts) != NULL;
-  return engine == NULL && (varies || is_as_spin || forces_dfs(p)) ? frontier_by_name("dfs")
-                                                                   : methods_order(engine);
+  const bool is_external =
+      p->config->methods.prefers_dfs_for_c && ts_external(p->loaded->ts) != NULL;
+  return engine == NULL && (varies || is_external || forces_dfs(p)) ? frontier_by_name("dfs")
+                                                                    : methods_order(engine);
 }
 
 const struct claim *plan_claim(const struct plan *p, const struct plan_task *task) {

@@ -1,8 +1,8 @@
 /* activities.c - what gets time beside the main searches, and how much. See activity.h. */
 #include "driver/schedule/activity.h"
 
+#include "driver/examine/examine.h"
 #include "driver/plan/net_plan.h"
-#include "driver/vacuity/vacuity.h"
 
 enum { FROM_START = ACTIVITY_BEFORE | ACTIVITY_ROUND };
 

@@ -1,11 +1,11 @@
-/* value_sets.c - the values that the expressions of --values take. See vacuity.h.
+/* value_sets.c - the values that the expressions of --values take. See examine.h.
  *
  * Each value in a *window* has the condition `expression == value` (lang/conditions.h). So the
  * set is exact for the same reason that a condition is never true, and reductions, threads, the
  * symbolic engine and the audit need no rules of their own. src/ir/PROOFS.md has the argument,
  * also for values outside the window.
  */
-#include "driver/vacuity/vacuity.h"
+#include "driver/examine/examine.h"
 
 #include "lang/conditions.h"
 

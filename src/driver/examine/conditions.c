@@ -1,4 +1,4 @@
-/* conditions.c - finds the conditions that are never true. See vacuity.h.
+/* conditions.c - finds the conditions that are never true. See examine.h.
  *
  * The searches for the properties cannot tell: a claim follows only some runs, and reductions
  * preserve only what it observes. So this searches a variant of the model whose claim i is
@@ -12,7 +12,7 @@
  * The fairness premises of a formula are a further condition, whose claim has pairs. It is met
  * by a cycle, so it gets searches of its own, after the others.
  */
-#include "driver/vacuity/vacuity.h"
+#include "driver/examine/examine.h"
 
 #include "driver/job/sets.h"
 #include "driver/methods/reductions.h"

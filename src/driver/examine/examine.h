@@ -1,11 +1,12 @@
-/* vacuity.h - the questions that searches for conditions answer: whether the properties that
- * hold do so vacuously, why a goal is not reachable, and which values an expression takes. */
-#ifndef CAIRN_DRIVER_VACUITY_VACUITY_H
-#define CAIRN_DRIVER_VACUITY_VACUITY_H
+/* examine.h - the searches that follow the verdict: whether the properties that hold do so
+ * vacuously, why a goal is not reachable, which values an expression takes, and which values
+ * wrap around where a proof could not see it. */
+#ifndef CAIRN_DRIVER_EXAMINE_EXAMINE_H
+#define CAIRN_DRIVER_EXAMINE_EXAMINE_H
 
 #include "driver/symbolic/state.h"
 
-/* Call it after the searches. It changes no verdict unless an audit fails, and leaves out what
+/* vacuity.c. It changes no verdict unless an audit fails, and leaves out what
  * it lacks time, memory or `cost` for. The findings are in the model's arena, and name their
  * property by its task. */
 void vacuity_test(const struct job_sets *, uint64_t cost, struct outcome_vacuity *);

@@ -1,5 +1,5 @@
-/* conjuncts.c - says why a conjunction is not reachable. See vacuity.h. */
-#include "driver/vacuity/vacuity.h"
+/* conjuncts.c - says why a conjunction is not reachable. See examine.h. */
+#include "driver/examine/examine.h"
 
 #include "lang/goal_parts.h"
 #include "ts/weak.h"

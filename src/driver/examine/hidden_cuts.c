@@ -1,11 +1,11 @@
-/* hidden_cuts.c - finds the notes that a reduced proof has missed. See vacuity.h.
+/* hidden_cuts.c - finds the notes that a reduced proof has missed. See examine.h.
  *
  * Slicing drops the variables that no condition reads, and neither symmetry reduction nor the
  * symbolic engine yields cuts (src/ir/PROOFS.md). The plain first search does, but it is
  * breadth-first, and a value tends to wrap late. So a short depth-first one follows the proof.
  * It gets about a hundredth of the job's time, and more only while a counter keeps running.
  */
-#include "driver/vacuity/vacuity.h"
+#include "driver/examine/examine.h"
 
 #include "base/bits.h"
 #include "search/frontier/frontier.h"

@@ -5,7 +5,7 @@
  * decides a claim takes one evaluation. Only the conditions of formulas and invariants need a
  * search (conditions.c), and only if none of the other reasons applies to their property.
  */
-#include "driver/vacuity/vacuity.h"
+#include "driver/examine/examine.h"
 
 #include "ts/starts.h"
 
@@ -297,8 +297,7 @@ void vacuity_test(const struct job_sets *sets, uint64_t cost, struct outcome_vac
       .sets = sets, .tasks = tasks, .l = tasks->plan->loaded, .out = out, .cost = cost};
   jmp_buf out_of_memory;
   *out = (struct outcome_vacuity){.fails = tasks->plan->config->properties.fails_if_vacuous};
-  if (o->is_for_spin || tasks->plan->queries.n > 0 ||
-      tasks->plan->config->properties.skips_vacuity)
+  if (tasks->plan->queries.n > 0 || tasks->plan->config->properties.skips_vacuity)
     return;
   out->is_complete = true;
   if (setjmp(out_of_memory) == 0) {
