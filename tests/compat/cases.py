@@ -270,6 +270,25 @@ VISITS = {"arcs-sweeping": 100000, "arcs-violated": 100000, "owcty-violated": 27
           "missed-xs": 100, "missed-xs-planned": 100, "lost-initial-finished": 1000, "lost-location": 20,
           "orbits-safety": 15, "orbits-served": 40, "orbits-waits": 40, "orbits-planned": 40}
 
+# Migrations that only the releases up to 2.0.0 make, and what follows the name of the checkpoint to stop each search
+# there. The limits suit 7a918840, built without optimisation. generate.py writes these cases only if they are named.
+LOSSY, LATTICE_CYCLES = "counters.dve --allow-lossy", "lattice.dve --ltl '<>[](P0.n > 3)' --cycles ndfs"
+MIGRATIONS = {
+    "lossy-allowed": (LOSSY, ",0.000001 --max-visits 150"),
+    "lossy-allowed-tree": (f"{LOSSY} --move-after 600", ",0.000001 --max-visits 700"),
+    "lossy-compact": (f"{LOSSY} --move-after 300", ",0.000001 --memory 13M --max-visits 700"),
+    "lossy-bitline": (f"{LOSSY} --move-after 20", ",0.000001 --memory 13M --max-visits 150"),
+    "lossy-threads": (f"{LOSSY} --move-after 100 --threads 2", ",0.000001 --memory 16M --max-visits 500"),
+    "lossy-into-compact": (f"{LOSSY} --move-after 300", " --memory 13M --time 0.014131"),
+    "lossy-into-bitline": (f"{LOSSY} --move-after 300", " --memory 13M --time 0.01486"),
+    "lossy-into-compact-ndfs": (f"{LOSSY} --move-after 300 {HOLDS} --cycles ndfs", " --memory 13M --time 0.02037"),
+    "estimates": ("lattice.dve --order dfs", " --memory 10950K --compiler tcc --max-visits 50000"),
+    "copying-states": (LATTICE_CYCLES, " --memory 13M --compiler tcc --time 6"),
+    "copying-colours": (LATTICE_CYCLES, " --memory 13M --compiler tcc --time 8.4"),
+}
+VARIABLES.update({name: {"CAIRN_CLOCK": "work"} | ({"CAIRN_SCALE": "1000"} if "lossy" in name else {})
+                  for name in MIGRATIONS})
+
 # Commands whose JSON keys and value types are recorded.
 JSON = [
     "check counters.dve",

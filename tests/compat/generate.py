@@ -36,7 +36,8 @@ def checkpoints(w, golden, table, more=""):
     for name, arguments in table.items():
         # The search saves itself as often as it can, and stops at the limit without saving again.
         visits, w.variables = cases.VISITS.get(name, 150), cases.VARIABLES.get(name, {})
-        if w.run(f"check {arguments}{more} --checkpoint {name}.ckpt,0.000001 --max-visits {visits}").returncode == 2:
+        stop = cases.MIGRATIONS[name][1] if name in cases.MIGRATIONS else f",0.000001 --max-visits {visits}"
+        if w.run(f"check {arguments}{more} --checkpoint {name}.ckpt{stop}").returncode == 2:
             continue
         if not (w.folder / f"{name}.ckpt").exists():  # a reduced search may end before its first checkpoint
             continue
@@ -112,6 +113,7 @@ def main():
     golden, checkout = HERE / "golden" / sys.argv[1], Path(sys.argv[2]).resolve()
     golden.mkdir(parents=True, exist_ok=True)
     if sys.argv[3:]:
+        cases.CHECKPOINTS |= {name: arguments for name, (arguments, _) in cases.MIGRATIONS.items()}
         cases.TRAILS, cases.CHECKPOINTS, cases.SETS, cases.SNAPSHOTS = (
             {name: table[name] for name in sys.argv[3:] if name in table}
             for table in (cases.TRAILS, cases.CHECKPOINTS, cases.SETS, cases.SNAPSHOTS))
