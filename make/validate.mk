@@ -18,10 +18,9 @@
 #   make checkpoint     searches with every method are killed and resumed, and must end with the same results (minutes)
 #   make ranks          --mpi: counts of 60 reference models on 2, 3 and 4 ranks; 20 runs lose a rank and resume
 #   make mutants        do the tests notice small wrong changes of the program? (hours)
-#   make estimates      what stores are estimated to take, beside what they do
 #   make truth          what lossy stores print against what they omit; 5,000 random combinations of options
 
-.PHONY: counts promela spin nets soundness por ltl budget models checkpoint ranks mutants estimates truth
+.PHONY: counts promela spin nets soundness por ltl budget models checkpoint ranks mutants truth
 .PHONY: audit grammar grammar-coverage symbolic spin-answers test-programs public-models has-models
 
 test-programs: configure
@@ -149,9 +148,6 @@ ltl: test-programs
 budget: all
 	@tests/budget/run.py --cairn build/cairn
 	@tests/budget/cycles.py --cairn build/cairn
-
-estimates: all
-	@bench/estimates.py --cairn build/cairn --show
 
 truth: has-models test-programs
 	@bench/public.py --run build/tests/truth/truth -t -r 20 -m 30 -n 30000 -s

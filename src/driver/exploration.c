@@ -198,7 +198,7 @@ static void search_system(struct asking *k) {
   struct search_result r;
   assert(!k->query->is_proof && k->query->order <= EXPLORATION_DFS);
   set_methods(k, ts, &search);
-  search_run_once(ts, &search, l->budget, &r);
+  search_run(ts, &search, l->budget, &r);
   record(k, ts, &r);
   if (has_seen_all(k))
     judge(k, &r, GATE_AUDITED);
@@ -232,7 +232,7 @@ static bool search_model(struct asking *k) {
   if (q->order > EXPLORATION_DFS)
     set_measure(k, a);
   a->search.reduce.is_audited &= q->is_proof;
-  attempt_search(a, true);
+  attempt_search(a);
   record(k, a->system.ts, &a->result);
   const enum restart reason =
       q->is_proof && has_seen_all(k) ? vouch(k, &request, a) : RESTART_NONE;

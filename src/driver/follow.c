@@ -64,7 +64,6 @@ static void open_attempt(struct job *job, const struct cluster_command *command,
     cluster_fail(failure, EXIT_INCONCLUSIVE, LOADED_NO_MEMORY);
   } else {
     a->search.parallel.patience = command->patience;
-    a->search.store.allow_lossy = command->allows_lossy;
     const char *why = job_begin_checkpoints(job, a);
     if (why != NULL)
       cluster_fail(failure, EXIT_INVALID, why);

@@ -44,7 +44,6 @@ static const struct record_field effort_fields[] = {
     FIELD("short_probes", short_probes, RECORD_ADDED),
     FIELD("is_unaudited", is_unaudited, RECORD_ADDED),
     FIELD("is_unreduced", is_unreduced, RECORD_ADDED),
-    FIELD("is_lossless", is_lossless, RECORD_ADDED),
     FIELD("is_on_disk", is_on_disk, RECORD_ADDED),
     FIELD("paths", paths, RECORD_ADDED),
 #define ACCOUNT(constant, name)                                                                \

@@ -41,9 +41,8 @@ static bool order_value(uint32_t i, struct method_value *v) {
 
 static bool store_value(uint32_t i, struct method_value *v) {
   if (i == 0)
-    return plain_value(v, "auto",
-                       "start with full, and switch to smaller exact stores when memory runs "
-                       "low, or also to lossy ones with --allow-lossy");
+    return plain_value(
+        v, "auto", "start with full, and switch to smaller exact stores when memory runs low");
   const struct store_kind *kind = store_kinds[i - 1];
   if (kind == NULL)
     return false;

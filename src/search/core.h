@@ -42,32 +42,21 @@ struct migration_target {
   struct store_work *work;
 };
 
-/* The estimates of a result, as a checkpoint holds them. */
-struct search_saved_estimates {
-  uint64_t limit; /* of the budget of the search that saved them */
-  uint32_t n, kind[SEARCH_MAX_ESTIMATES];
-  double size[SEARCH_MAX_ESTIMATES][3]; /* the likely, low and high bytes for each state */
-  uint64_t states[SEARCH_MAX_ESTIMATES];
-};
-
 /* When and where the states migrate next, and the buffers for doing so. */
 struct search_migration_state {
   const struct store_kind *next;    /* the target, or NULL if there is none */
   uint64_t at;                      /* this many stored states force a migration */
   uint64_t check_at;                /* at this many, search_migrate_if_due() is called */
   const struct store_kind *refused; /* an attempt to migrate to this one failed */
-  uint64_t copy_failed_in;          /* the budget in which a copy did not fit, or 0 */
   /* A migration to this kind waits for a point at which the search can be saved; or NULL. */
   const struct store_kind *due;
-  bool stopped_compiler;   /* the C compiler was stopped to free its memory */
-  bool declines_sorting;   /* the store `sorted` has been ruled out */
-  struct disk probed_disk; /* the disk's room or error, as found when the reserve was made */
-  bool follows_others;     /* another partition has already migrated to `next` */
-  uint64_t reserve;        /* bytes that are claimed for that migration */
-  bool estimated;          /* the sizes of other stores were estimated, or that was tried */
-  struct search_saved_estimates saved; /* valid only while a checkpoint is written or read */
-  double earlier_omissions;            /* expected false matches in earlier stores */
-  struct rows rows;                    /* the states in transit */
+  bool stopped_compiler;    /* the C compiler was stopped to free its memory */
+  bool declines_sorting;    /* the store `sorted` has been ruled out */
+  struct disk probed_disk;  /* the disk's room or error, as found when the reserve was made */
+  bool follows_others;      /* another partition has already migrated to `next` */
+  uint64_t reserve;         /* bytes that are claimed for that migration */
+  double earlier_omissions; /* expected false matches in earlier stores */
+  struct rows rows;         /* the states in transit */
   uint64_t *old_ref, *bits;
   size_t bytes;
   /* The other members describe the running migration. The search keeps its old store until the
@@ -76,8 +65,8 @@ struct search_migration_state {
   bool regains_reserve; /* it was resumed, and had `reserve` when it was saved */
   bool adds_marks;      /* `store_has_marks` holds only for the target */
   struct migration_target to;
-  uint64_t cursor;    /* the position in the old store */
-  uint64_t pass;      /* how often a copy has gone through the old store */
+  uint64_t cursor;        /* the position in the old store */
+  uint64_t old_copy_pass; /* see migration/old_copy.c */
   uint64_t next_open; /* the number of the first open state that `sorted` does not have yet */
 };
 

@@ -9,7 +9,6 @@
 #include "ts/ts.h"
 
 struct counters;
-struct curve;
 struct forget_kind;
 struct frontier_kind;
 struct measure;
@@ -42,12 +41,10 @@ struct search_store_options {
   uint32_t hash_bits;  /* for tests; as in struct store_config */
   bool encodes;        /* wide states, as a store that migrates always does (ts/codec.h) */
   bool migrates;       /* it moves to a more compact exact store when memory is short */
-  bool allow_lossy;    /* it may migrate to stores that can miss states */
   bool may_sort;       /* it may migrate to `sorted`, if rules_may_sort() holds */
   uint32_t scale;      /* for tests; as in struct store_config */
   bool ignores_growth; /* it migrates to `sorted` even if a variable seems to keep growing */
-  bool skips_tree;     /* it goes straight on to `sorted` or to a lossy store, where it may */
-  bool has_disk_fallback; /* if memory runs out, a search on disk follows this one */
+  bool skips_tree;     /* it goes straight on to `sorted`, where it may */
   /* for tests: migrate, or build the tree of open states, after this many states; 0: when
    * memory is short */
   uint64_t migrate_after;
@@ -159,7 +156,7 @@ struct search_pause_options {
   /* If not NULL, a sequential search that `call` abandons is suspended instead, and left here
    * with all its memory. The result is then a copy without the widths of the levels. A search
    * that finds one here continues it; the options must be at the same address, and only their
-   * time limit, pauses, checkpoints, disk, store.may_sort and store.has_disk_fallback may have
+   * time limit, pauses, checkpoints, disk and store.may_sort may have
    * changed. */
   struct search_suspended **suspended;
 };
@@ -298,7 +295,6 @@ struct search_options {
   struct disk disk;        /* it may lack a folder; its cap is only for the store `sorted` */
   uint64_t earlier_cost;   /* the cost of earlier searches, which earns shortening more time */
   uint64_t seed;           /* seeds the hash function and the order of siblings */
-  struct curve *growth;    /* records the store's growth, for an estimate; or NULL */
   struct profile
       *profile; /* gets a sample of the new states (ts/describe/profile.h); or NULL */
   const struct ts *profiled; /* the model that the profile may run during the search, or NULL */

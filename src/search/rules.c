@@ -73,8 +73,7 @@ static bool components_out_of_order(const struct rules_case *c) {
 }
 
 static bool components_without_numbers(const struct rules_case *c) {
-  return (c->asked & RULES_COMPONENTS) &&
-         (!rules_numbers(c->search->store.kind) || c->search->store.allow_lossy);
+  return (c->asked & RULES_COMPONENTS) && !rules_numbers(c->search->store.kind);
 }
 
 /* ---- conditions on forgetting states ---- */
@@ -286,22 +285,12 @@ static bool never_migrates(const struct rules_case *c) {
   return !s->store.migrates || s->forget.kind != NULL || !rules_can_migrate(s->order.kind);
 }
 
-static bool lossy_migration_in_cycles(const struct rules_case *c) {
-  return c->search->store.migrates && c->search->store.allow_lossy && looks_for_cycles(c) &&
-         ((engine_needs(c) & ENGINE_BITS) || is_partitioned(c));
-}
-
-static bool lossy_without_migration(const struct rules_case *c) {
-  return c->search->store.allow_lossy && never_migrates(c);
-}
-
 static bool migrate_after_without_use(const struct rules_case *c) {
   return (c->asked & RULES_MIGRATE_AFTER) && never_migrates(c);
 }
 
 static bool runs_without_use(const struct rules_case *c) {
-  return (c->asked & RULES_RUNS) && (c->search->store.kind->has & STORE_EXACT) &&
-         !c->search->store.allow_lossy;
+  return (c->asked & RULES_RUNS) && (c->search->store.kind->has & STORE_EXACT);
 }
 
 static bool parents_without_use(const struct rules_case *c) {
@@ -483,17 +472,6 @@ const struct rule rules[] = {
      "add that option, or leave out --reduce chain", "--reduce chain",
      "--reduce chain --forget cache", true},
 
-    {"moves, cycles", lossy_migration_in_cycles,
-     "--cycles {cycles} keeps data with each state, and the stores that --allow-lossy permits "
-     "have no room for it",
-     "leave out --allow-lossy, or use --cycles owcty on one thread",
-     "--ltl []<>x==0 --cycles scc --allow-lossy", "--ltl []<>x==0 --cycles owcty --allow-lossy",
-     true},
-    {"moves, lossy", lossy_without_migration,
-     "--allow-lossy only has an effect with --store auto, with --order {orders that move} and "
-     "without --forget",
-     "use those options, or leave out --allow-lossy", "--allow-lossy --store tree",
-     "--allow-lossy", true},
     {"moves, after", migrate_after_without_use,
      "--move-after only has an effect with --store auto, with --order {orders that move} and "
      "without --forget",
@@ -581,7 +559,7 @@ const struct rule rules[] = {
     {"components, store", components_without_numbers,
      "--property sound, live and reversible, and --queries Liveness, need an exact store that "
      "numbers its states, and --store {store} may not",
-     "use --store {stores that number}, without --allow-lossy", "--property live --store tree",
+     "use --store {stores that number}", "--property live --store tree",
      "--property live --store collapse --max-states 5", false},
     {"components, threads", components_in_partitions,
      "--property sound, live and reversible, and --queries Liveness, need strongly connected "

@@ -96,7 +96,7 @@ static inline bool rules_may_defer(const struct search_options *o) {
 /* Whether the methods let the store `auto` migrate to `sorted`. */
 static inline bool rules_may_sort(const struct search_options *o) {
   return rules_may_defer(o) && rules_has_levels(o->order.kind) && o->forget.kind == NULL &&
-         rules_by_discovery(&o->reduce) == NULL && !o->store.allow_lossy;
+         rules_by_discovery(&o->reduce) == NULL;
 }
 
 static inline bool rules_keeps_bits(const struct store_kind *store) {

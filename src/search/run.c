@@ -9,7 +9,6 @@
 #include "search/forget/first.h"
 
 #include "search/lifecycle.h"
-#include "search/migration/estimate.h"
 #include "search/parallel/parallel.h"
 #include "search/polling.h"
 #include "search/rules_traits.h"
@@ -148,8 +147,8 @@ void search_discard(struct search_suspended *held) {
 
 /* --forget in-degree needs a preliminary search that counts the events into each state
  * (forget/first.h). */
-void search_run_once(const struct ts *ts, const struct search_options *options,
-                     struct budget *budget, struct search_result *result) {
+void search_run(const struct ts *ts, const struct search_options *options,
+                struct budget *budget, struct search_result *result) {
   struct first first;
   struct search_result counted;
   assert(options->parallel.partitions == 0 || ts_external(ts) == NULL);
@@ -169,11 +168,4 @@ void search_run_once(const struct ts *ts, const struct search_options *options,
   }
   run(ts, &first.second, budget, result);
   first_end(&first);
-}
-
-void search_run(const struct ts *ts, const struct search_options *options,
-                struct budget *budget, struct search_result *result) {
-  const double began = clock_now();
-  search_run_once(ts, options, budget, result);
-  search_try_stores(search_run_once, ts, options, began, result);
 }

@@ -11,7 +11,6 @@
  */
 #include "search/save.h"
 #include "search/error/errors.h"
-#include "search/migration/estimate.h"
 #include "search/migration/migration.h"
 #include "search/polling.h"
 #include "search/tree/tree.h"
@@ -34,18 +33,9 @@ static const struct record_field rebuild_fields[] = {
 
 #define FIELD(...) RECORD_FIELD(struct search, __VA_ARGS__)
 static const struct record_field found_fields[] = {
-    FIELD("number", found.number, 0),
-    FIELD("action", found.event.action, 8),
-    FIELD("choice", found.event.choice, 12),
-    FIELD("length", found.length, 16),
-    FIELD("order", found.order, 24),
-    FIELD("is_held", holds_error_node, RECORD_ADDED),
-    FIELD("copy_failed_in", migration.copy_failed_in, RECORD_ADDED),
-    FIELD("estimates.limit", migration.saved.limit, RECORD_ADDED),
-    FIELD("estimates.n", migration.saved.n, RECORD_ADDED),
-    FIELD("estimates.kind", migration.saved.kind, RECORD_ADDED),
-    FIELD("estimates.size", migration.saved.size, RECORD_ADDED),
-    FIELD("estimates.states", migration.saved.states, RECORD_ADDED),
+    FIELD("number", found.number, 0),        FIELD("action", found.event.action, 8),
+    FIELD("choice", found.event.choice, 12), FIELD("length", found.length, 16),
+    FIELD("order", found.order, 24),         FIELD("is_held", holds_error_node, RECORD_ADDED),
 };
 #undef FIELD
 
@@ -142,7 +132,7 @@ bool search_serialize_head(struct search *s, struct sink *sink) {
   m->is_running = (parts & SAVED_MIGRATION) != 0;
   if (m->is_running) {
     serialize_config(&m->to.kind, &m->to.config, sink);
-    sink_pass_number(sink, &m->pass);
+    sink_pass_number(sink, &m->old_copy_pass);
   }
   if (parts & SAVED_HALVES)
     serialize_halves(s, sink);
@@ -180,14 +170,10 @@ static void serialize_error_kind(struct search_error *error, struct sink *sink) 
   sink_pass(sink, &error->in_last_event, sizeof error->in_last_event);
 }
 
-/* The first error, and its trail if that was built. Its record also holds the estimates. */
+/* The first error, and its trail if that was built. */
 static bool serialize_error(struct search *s, struct sink *sink) {
   serialize_error_kind(&s->result->error, sink);
-  if (!sink_is_reading(sink))
-    search_save_estimates(s);
   record_serialize(RECORD(found_fields, 32), s, sink);
-  if (sink_is_reading(sink))
-    search_restore_estimates(s);
   const bool fine = serialize_trail(s->result, sink);
   if (sink_is_reading(sink))
     s->kept_trail = s->result->error.trail.event;

@@ -8,7 +8,6 @@
 #include "search/error/trail.h"
 #include "search/forget/marks.h"
 #include "search/lifecycle.h"
-#include "search/migration/estimate.h"
 #include "search/migration/migration.h"
 #include "search/open.h"
 #include "search/polling.h"
@@ -141,10 +140,6 @@ bool search_open_parts(struct search *s) {
   if (s->options->visit != NULL)
     watches_add(&w->watches,
                 (struct watch){.events = WATCH_ANSWERED, .context = w, .answered = visit});
-  if (s->options->growth != NULL)
-    watches_add(
-        &w->watches,
-        (struct watch){.events = WATCH_ANSWERED, .context = w, .answered = search_note_growth});
   if (s->options->watch != NULL)
     watches_add(&w->watches, *s->options->watch);
   return resume == NULL || ((!s->migration.is_running || search_reopen_migration(s)) &&

@@ -92,16 +92,6 @@ struct search_migration {
  * are merged. So it comes before `sorted` only if the disk has room for this many budgets. */
 #define SEARCH_AMPLE_DISK 4u
 
-/* The bytes per state that a store would need, extrapolated from the first states, with a
- * likely range. */
-struct search_estimate {
-  const struct store_kind *kind;
-  double bytes, low, high;
-  uint64_t states; /* in the sample; if that is all of them, the value is exact */
-};
-
-#define SEARCH_MAX_ESTIMATES 8u
-
 struct search_result;
 struct search_result {
   enum search_verdict verdict;
@@ -119,9 +109,6 @@ struct search_result {
   const struct store_kind *store; /* the store in use at the end */
   struct search_migration migration[SEARCH_MAX_MIGRATIONS];
   uint32_t n_migrations;
-  /* smallest first; made for a migration, or after memory ran out */
-  struct search_estimate estimate[SEARCH_MAX_ESTIMATES];
-  uint32_t n_estimates;
   long next_trail;         /* number of the next trail for trails.write */
   uint32_t limit_fault;    /* with SEARCH_STEP_LIMIT: the fault that names it */
   bool has_failed_event;   /* some event was an error without a successor */
@@ -157,8 +144,8 @@ void search_save_partition(struct search *, uint32_t partition, struct sink *);
 bool search_has_partition(const struct search *, uint32_t partition);
 const struct search_options *search_options_of(const struct search *);
 
-/* Saves the result of a complete search, or loads it into one that has only its budget. The
- * estimates are left out. False if memory ran out or the sink refused.
+/* Saves the result of a complete search, or loads it into one that has only its budget. False
+ * if memory ran out or the sink refused.
  */
 bool search_result_serialize(struct search_result *, const struct ts_shape *, struct sink *);
 
@@ -166,9 +153,6 @@ bool search_result_serialize(struct search_result *, const struct ts_shape *, st
  * search_result_free(). A counterexample has been checked by replaying it. */
 void search_run(const struct ts *, const struct search_options *, struct budget *,
                 struct search_result *);
-/* As search_run(), but does not estimate the sizes of other stores after memory has run out. */
-void search_run_once(const struct ts *, const struct search_options *, struct budget *,
-                     struct search_result *);
 /* Frees a suspended search (search_pause_options), which may be NULL. */
 void search_discard(struct search_suspended *);
 /* Replays the counterexample that the caller has put into a result, and

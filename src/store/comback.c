@@ -433,7 +433,7 @@ static struct store_work *comback_begin(struct store *s) {
 }
 
 static void comback_usage(const struct store *s, struct store_usage *usage) {
-  *usage = (struct store_usage){.states = s->back.edges.n, .index = &s->index};
+  *usage = (struct store_usage){.states = s->back.edges.n};
   usage->index_bytes = index_reserved(&s->index);
   usage->vector_bytes = back_reserved(&s->back);
   usage->reserved = usage->index_bytes + usage->vector_bytes + extra_reserved(&s->extra) +

@@ -546,7 +546,7 @@ static struct store_work *full_begin(struct store *s) {
 
 static void full_usage(const struct store *s, struct store_usage *usage) {
   uint64_t rest = sizeof *s + s->work_bytes + row_buffer_bytes(s) + vacant_bytes(&s->removed);
-  *usage = (struct store_usage){.states = s->states, .index = &s->index};
+  *usage = (struct store_usage){.states = s->states};
   usage->index_bytes = s->draining ? 0 : index_reserved(&s->index);
   usage->vector_bytes = vectors_reserved(&s->vectors);
   usage->bytes = usage->index_bytes + vectors_used(&s->vectors) + rest +

@@ -38,7 +38,7 @@ enum store_has {
   STORE_SAVES = 512,        /* can be saved in a checkpoint and loaded */
   STORE_REBUILDS = 1024,    /* reconstructs most states by firing their events again */
   STORE_PATCHES = 2048,     /* is faster for long rows that have parents */
-  STORE_LISTS = 4096,       /* can list its refs; states with close refs are similar */
+  STORE_LISTS = 4096,       /* can list its refs */
   STORE_IN_TREE = 8192,     /* creates the nodes of the search tree: search/nodes/rebuilt.h */
   STORE_PAIRS = 16384,      /* uses store_config.halves */
   STORE_ENCODES = 32768,    /* uses store_config.codec */
@@ -127,9 +127,7 @@ struct store_usage {
   uint64_t bytes;
   uint64_t reserved; /* exactly what was taken from the budget, workers included */
   uint64_t index_bytes, vector_bytes;
-  uint64_t link_bytes; /* STORE_DEFERS: what the parent links take besides */
-  const struct index
-      *index;             /* its hash index, or NULL; index_bytes_for() predicts its growth */
+  uint64_t link_bytes;    /* STORE_DEFERS: what the parent links take besides */
   double omissions;       /* expected number of omitted states for a uniform hash; 0 if exact */
   double omission_chance; /* probability that a new state would now be reported as old */
   uint32_t kept_bits;     /* hash compaction: bits kept of each hash; otherwise 0 */

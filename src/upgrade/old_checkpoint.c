@@ -150,7 +150,7 @@ static const char *new_words(const char *list, const char **seen, struct arena *
 }
 
 /* Releases up to 1.2.0 accepted a reduction that was named twice. */
-const char *old_checkpoint_options(const char *text, struct arena *arena) {
+static const char *without_repeated_reductions(const char *text, struct arena *arena) {
   static const char option[] = "--reduce ";
   const char *done = "", *seen = ",";
   for (const char *at; (at = strstr(text, option)) != NULL;) {
@@ -164,4 +164,20 @@ const char *old_checkpoint_options(const char *text, struct arena *arena) {
   if (*done != '\0' && *text == '\0' && all[strlen(all) - 1] == ' ')
     all[strlen(all) - 1] = '\0';
   return all;
+}
+
+/* Releases up to 2.0.0 had --allow-lossy. The saved search names its own store, so it stays
+ * lossy if it has become so. */
+static const char *without_allow_lossy(const char *text, struct arena *arena) {
+  static const char option[] = " --allow-lossy ";
+  const char *padded = arena_printf(arena, " %s ", text), *at = strstr(padded, option);
+  if (at == NULL)
+    return text;
+  const char *rest =
+      arena_printf(arena, "%.*s %s", (int)(at - padded), padded, at + strlen(option));
+  return arena_text(arena, rest + 1, MAX_OF(strlen(rest), 2) - 2);
+}
+
+const char *old_checkpoint_options(const char *text, struct arena *arena) {
+  return without_repeated_reductions(without_allow_lossy(text, arena), arena);
 }

@@ -73,7 +73,6 @@ for store in ["auto", "full", "tree", "collapse", "automaton", "compact", "compa
             CASES.append(("%s-%s-%s" % (store, order, model), model, 64, ["--store", store, "--order", order], None,
                           store == "full" and model == "long" and order == "dfs"))
 for order in ["bfs", "dfs"]:
-    CASES.append(("lossy-%s" % order, "counters", 48, ["--allow-lossy", "--order", order], None, False))
     CASES.append(("auto-200M-%s" % order, "counters", 200, ["--order", order], None, False))
     CASES.append(("full-200M-%s" % order, "long", 200, ["--store", "full", "--order", order], None, False))
 for store in ["auto", "full", "tree", "collapse", "compact", "bitstate:3"]:

@@ -279,6 +279,8 @@ MIGRATIONS = {
     "lossy-compact": (f"{LOSSY} --move-after 300", ",0.000001 --memory 13M --max-visits 700"),
     "lossy-bitline": (f"{LOSSY} --move-after 20", ",0.000001 --memory 13M --max-visits 150"),
     "lossy-threads": (f"{LOSSY} --move-after 100 --threads 2", ",0.000001 --memory 16M --max-visits 500"),
+    # By 1f784288. The first partition is in tree, from which it now goes on to sorted, and the second in compact.
+    "lossy-partition": (f"{LOSSY} --move-after 200 --seed 3 --threads 2", ",0.000001 --memory 16M --max-visits 330"),
     "lossy-into-compact": (f"{LOSSY} --move-after 300", " --memory 13M --time 0.014131"),
     "lossy-into-bitline": (f"{LOSSY} --move-after 300", " --memory 13M --time 0.01486"),
     "lossy-into-compact-ndfs": (f"{LOSSY} --move-after 300 {HOLDS} --cycles ndfs", " --memory 13M --time 0.02037"),

@@ -110,7 +110,7 @@ def resume(w, name, arguments):
 
 
 def check_checkpoint(w, golden, name, case, options):
-    features, given = unpack(w, golden, name), case["arguments"]
+    features, given = unpack(w, golden, name), case["arguments"].replace(" --allow-lossy", "")
     w.variables = VARIABLES.get(name, {})
     bare = " ".join([given.split()[0], *re.findall(r"--allow-c|--mpi", given)])
     is_missed = "lost" in name or ("missed" in name and golden.name != "d2d5d3e0")

@@ -102,7 +102,6 @@ CASES = {
     "--action-order": (["--action-order", "reverse"], ["--reduce", "edge-lean"], MODEL),
     "--progress": (["--progress", "auto:3"], [], MODEL),
     "--max-visits": (["--max-visits", "10"], [], MODEL),
-    "--allow-lossy": (["--allow-lossy"], ["--move-after", "10"], MODEL),
     "--move-after": (["--move-after", "10"], [], MODEL),
     "--threads": (["--threads", "2"], ["--plan", "none"], MODEL),
     "--mpi": (["--mpi"], ["--plan", "none"], MODEL),

@@ -43,7 +43,7 @@ import figures  # noqa: E402
 EXIT = figures.EXIT
 ORDERS = ["bfs", "dfs", "bbfs:3", "alt:2,1", "random", "best:0"]
 STORES = ["full", "tree", "collapse", "automaton", "automaton:bytes", "comback", "comback:hash=8+shorten+cache=9",
-          "auto --move-after 3", "auto --move-after 3 --allow-lossy", "compact", "bitstate:3,1M", "bitline:3,1M", "sorted"]
+          "auto --move-after 3", "compact", "bitstate:3,1M", "bitline:3,1M", "sorted"]
 REDUCE = ["", "chain", "edge-lean", "edge-lean --action-order reverse", "edge-lean,chain", "tnf", "tnf:force", "sleep:1",
           "sleep:1:force", "sleep:2", "sleep:2 --action-order random:3", "por", "auto", "merge", "merge,por",
           "merge,edge-lean", "dead", "dead,merge", "dead,sleep:2", "por,edge-lean", "por,sleep:1:force",

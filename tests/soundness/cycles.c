@@ -325,10 +325,9 @@ static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t lengt
 
 static bool complain(const char *what, uint64_t seed, const struct search_options *o) {
   printf("FAIL seed %" PRIu64 ", --cycles %s --order %s --store %s --move-after %" PRIu64
-         "%s: %s\n",
+         ": %s\n",
          seed, o->engine->name, o->order.kind->name,
-         o->store.migrates ? "auto" : o->store.kind->name, o->store.migrate_after,
-         o->store.allow_lossy ? " --allow-lossy" : "", what);
+         o->store.migrates ? "auto" : o->store.kind->name, o->store.migrate_after, what);
   return false;
 }
 
@@ -381,25 +380,20 @@ static bool search_one(struct run *run, const struct ts *ts, const struct search
   return fine && (run->searches % 16 != 0 || resume_one(run, ts, o, seed));
 }
 
-/* Some states go to another store, and some of these on to the next. */
+/* Some states go to another store. */
 static bool search_moving(struct run *run, const struct ts *ts, struct search_options options,
                           bool want, uint64_t seed) {
-  bool fine = true;
   uint64_t random = seed;
   options.store.migrates = true;
-  for (uint32_t lossy = 0; lossy < 2; lossy++) {
-    options.store.allow_lossy = lossy;
-    options.store.migrate_after = 1 + below(&random, run->graph->n + 1);
-    if (search_refusal(&options) != NULL)
-      continue;
-    fine = search_one(run, ts, &options, want, seed) && fine;
-    options.store.migrate_after = 0;
-    refusal.from = 1 + below(&random, run->graph->n + 1);
-    refusal.to = refusal.from + 1 + below(&random, 4);
-    refusal.after = below(&random, 3);
-    fine = search_one(run, ts, &options, want, seed) && fine;
-  }
-  return fine;
+  options.store.migrate_after = 1 + below(&random, run->graph->n + 1);
+  if (search_refusal(&options) != NULL)
+    return true;
+  const bool fine = search_one(run, ts, &options, want, seed);
+  options.store.migrate_after = 0;
+  refusal.from = 1 + below(&random, run->graph->n + 1);
+  refusal.to = refusal.from + 1 + below(&random, 4);
+  refusal.after = below(&random, 3);
+  return search_one(run, ts, &options, want, seed) && fine;
 }
 
 /* All engines, orders and stores that the rules allow. */

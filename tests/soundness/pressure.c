@@ -152,11 +152,9 @@ static struct given some_given(struct combination *how, const struct ts *ts, uin
   options->limit.visits = 8 * states;
   if (options->forget.kind != NULL && bits_next_random(random) % 2 == 0)
     options->forget.cache_size = 0;
-  if (options->store.migrates) {
+  if (options->store.migrates)
     options->store.migrate_after =
         bits_next_random(random) % 2 == 0 ? 0 : options->store.migrate_after;
-    options->store.allow_lossy = bits_next_random(random) % 2 == 0;
-  }
   given.memory = 200000 + bits_next_random(random) % 1000000;
   return given;
 }

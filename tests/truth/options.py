@@ -139,7 +139,6 @@ def draw(rng, model, states):
     words += draw_limits(rng, states)
     if store == "auto" and "--forget" not in words and rng.random() < 0.6:
         words += ["--move-after", str(draw_size(rng, states))]
-        words += ["--allow-lossy"] if rng.random() < 0.5 else []
     for word, chance in (("--seed 7", 0.2), ("--no-parents", 0.05), ("--runs 3", 0.1), ("--compiler tcc", 0.5),
                          ("--self-check", 0.02), ("--check independence", 0.02)):
         words += word.split() if rng.random() < chance else []

@@ -22,7 +22,6 @@ unit_tests = [
   ['inside', [lang_lib, foreign_lib, native_lib, ir_lib, ts_lib, base_lib]],
   ['schedule', [driver_lib, transport_lib, base_lib]],
   ['invariants', [driver_lib, search_lib, ts_lib, base_lib]],
-  ['curve', [search_lib, store_lib, ts_lib, base_lib]],
   ['queue', [search_lib, store_lib, ts_lib, base_lib]],
   ['move', [search_lib, store_lib, ts_lib, base_lib],
    ['../toy.c', 'search_graph.c', 'search_store.c']],

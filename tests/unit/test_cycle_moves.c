@@ -100,7 +100,7 @@ static void judge(const struct search_result *r) {
   assert_null(r->internal_error);
   assert_true(want || !found);
   assert_true(!r->has_drained || r->n_migrations > 0 || r->migration_failed);
-  if (!partial && r->stats.memory.store.omissions < 1e-6)
+  if (!partial)
     assert_int_equal(found, want);
   if (r->verdict == SEARCH_VERIFIED) {
     assert_false(want || partial);
@@ -147,17 +147,17 @@ static bool search(const struct search_options *options, uint64_t room, uint64_t
 struct way {
   const char *engine, *order;
   enum search_fairness fairness;
-  bool lossy;
 };
 
-static const struct way ways[] = {
-    {"ndfs", "dfs", SEARCH_UNFAIR, false}, {"ndfs", "dfs", SEARCH_UNFAIR, true},
-    {"scc", "dfs", SEARCH_UNFAIR, false},  {"scc", "dfs", SEARCH_STRONG, false},
-    {"scc", "dfs", SEARCH_WEAK, false},    {"owcty", "bfs", SEARCH_UNFAIR, false}};
+static const struct way ways[] = {{"ndfs", "dfs", SEARCH_UNFAIR},
+                                  {"scc", "dfs", SEARCH_UNFAIR},
+                                  {"scc", "dfs", SEARCH_STRONG},
+                                  {"scc", "dfs", SEARCH_WEAK},
+                                  {"owcty", "bfs", SEARCH_UNFAIR}};
 
 /* What the search finds that has all the memory, and does not move. */
 static void look_first(struct search_options options) {
-  options.store.migrates = options.store.allow_lossy = false;
+  options.store.migrates = false;
   world.budget = budget_open(0);
   world.memory.refuse_at = world.memory.claim_at = 0;
   search_run(&world.graph.ts, &options, world.budget, &world.want);
@@ -176,7 +176,6 @@ static void each(void (*test)(const struct search_options *), uint32_t nodes) {
                                              .order.kind = frontier_by_name(ways[i].order),
                                              .store.kind = store_by_name("full"),
                                              .store.migrates = true,
-                                             .store.allow_lossy = ways[i].lossy,
                                              .fairness = ways[i].fairness,
                                              .parents = true,
                                              .seed = 1};

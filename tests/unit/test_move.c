@@ -12,7 +12,6 @@
 #include "../toy.h"
 
 #include "base/bits.h"
-#include "base/clock.h"
 #include "search/frontier/frontier.h"
 #include "search/search.h"
 
@@ -41,25 +40,16 @@ static struct {
   struct short_memory memory; /* expansions for a sample are calls, too */
   uint64_t fail_once;         /* this request alone is refused; reset to 0 if there are fewer */
   uint64_t open;              /* bytes when memory was taken */
-  bool rests; /* for longer than pilots may take, at the first node expanded again */
 } world;
 
 /* How often what was tested came to pass: each must. */
-static struct { uint32_t partial, moved, cut_in_move, errors, probable, relieved; } seen;
-
-static void rest(void) {
-  world.rests = false;
-  for (const double end = clock_now() + 3.1; clock_now() < end;)
-    ;
-}
+static struct { uint32_t partial, moved, cut_in_move, errors, relieved; } seen;
 
 static int32_t watched_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                                   struct ts_event *cursor, const uint64_t *skip,
                                   struct ts_batch *out) {
   uint8_t *expanded = &world.expanded[graph_node(&world.graph, state)];
   world.n += *expanded == 0;
-  if (world.rests && *expanded)
-    rest();
   *expanded = 1;
   short_memory_call(&world.memory, world.budget);
   if (world.memory.calls == world.memory.claim_at)
@@ -82,11 +72,10 @@ static void make_world(uint32_t form, uint64_t seed, uint32_t bad, uint32_t node
   g->ts.code = &world.code;
 }
 
-static struct search_options options_of(const char *order, bool lossy, bool keep_going) {
+static struct search_options options_of(const char *order, bool keep_going) {
   return (struct search_options){.store.kind = store_by_name("full"),
                                  .order.kind = frontier_by_name(order),
                                  .store.migrates = true,
-                                 .store.allow_lossy = lossy,
                                  .store.migrate_after = LEAST,
                                  .parents = true,
                                  .keep_going = keep_going,
@@ -107,8 +96,6 @@ static void judge(const struct search_options *options, const struct search_resu
   assert_true(!found || world.toy.errors > 0);
   if (partial)
     assert_int_equal(r->guarantee, SEARCH_PARTIAL);
-  else if (!(r->store->has & STORE_EXACT))
-    assert_int_equal(r->guarantee, SEARCH_PROBABLE);
   if (r->verdict == SEARCH_VERIFIED || (r->guarantee == SEARCH_EXACT && options->keep_going)) {
     assert_false(partial);
     assert_int_equal(world.n, world.toy.states);
@@ -124,7 +111,6 @@ static void judge(const struct search_options *options, const struct search_resu
     assert_true(can_replay(&r->error.trail));
   seen.partial += partial;
   seen.errors += found;
-  seen.probable += r->guarantee == SEARCH_PROBABLE;
   seen.moved += r->n_migrations > 0;
   seen.cut_in_move +=
       partial && r->n_migrations > 0 && r->stats.memory.store.states < r->stats.stored;
@@ -163,12 +149,11 @@ static bool search(const struct search_options *options, uint64_t room, uint64_t
   return cut;
 }
 
-/* Both orders, with errors and without, exact stores only and all; forms in turn. */
+/* Both orders, with errors and without; forms in turn. */
 static void each(void (*test)(const struct search_options *), uint32_t nodes) {
   for (uint32_t i = 0; i < 8; i++) {
     make_world(i % FORMS, i / 2, i % 2 ? 20 : 0, nodes);
-    struct search_options options =
-        options_of(i / 2 % 2 ? "bfs" : "dfs", i / 4 % 2, i % 2 == 0);
+    struct search_options options = options_of(i / 2 % 2 ? "bfs" : "dfs", i % 2 == 0);
     world.memory.refuse_at = 0;
     test(&options);
   }
@@ -183,10 +168,8 @@ static void all_there(const struct search_options *asked) {
     assert_false(search(&options, 0, 0));
     world.budget = budget_open(0);
     search_run(&world.graph.ts, &options, world.budget, &result);
-    assert_int_equal(result.n_migrations, options.store.allow_lossy ? 3 : 1);
-    /* Compact keeps 64 bits, so even it misses none of so few; bitline may. */
-    if (!options.store.allow_lossy)
-      assert_int_equal(result.stats.memory.store.states, world.toy.states);
+    assert_int_equal(result.n_migrations, 1);
+    assert_int_equal(result.stats.memory.store.states, world.toy.states);
     search_result_free(&result);
     budget_close(world.budget);
   }
@@ -255,7 +238,7 @@ static void limit_all(const struct search_options *asked) {
 
 static void test_limits(void **state) {
   (void)state;
-  seen.partial = seen.moved = seen.probable = 0;
+  seen.partial = seen.moved = 0;
   each(limit_all, NODES);
   assert_true(seen.partial > 0 && seen.moved > 0);
 }
@@ -280,30 +263,6 @@ static void test_squeezed(void **state) {
   assert_true(seen.partial > 0 && seen.relieved > 0);
 }
 
-/* When the first pilot has taken all the time that there is, no other one begins. */
-static void test_no_pilot_too_late(void **state) {
-  struct search_options options = options_of("bfs", false, true);
-  (void)state;
-  make_world(0, 0, 0, MANY);
-  world.memory.refuse_at = 0;
-  options.store.migrates = false;
-  for (uint32_t rests = 0; rests < 2; rests++) {
-    struct search_result result;
-    memset(world.expanded, 0, sizeof world.expanded);
-    world.budget = budget_open(0);
-    uint64_t base = budget_used_all(world.budget);
-    budget_close(world.budget);
-    world.budget = budget_open(base + (192 << 10));
-    world.rests = rests > 0;
-    search_run(&world.graph.ts, &options, world.budget, &result);
-    assert_int_equal(result.limit, SEARCH_MEMORY);
-    assert_int_equal(result.n_estimates > 0, rests == 0);
-    search_result_free(&result);
-    budget_close(world.budget);
-  }
-  assert_false(world.rests);
-}
-
 static const uint64_t COMPILER_BYTES = 129 << 20;
 
 static void end_compiler(void *context) {
@@ -313,7 +272,7 @@ static void end_compiler(void *context) {
 
 /* A compiler that holds memory which the search needs is stopped, and causes no migration. */
 static void test_waits_for_the_compiler(void **state) {
-  struct search_options options = options_of("bfs", false, true);
+  struct search_options options = options_of("bfs", true);
   struct search_result result;
   (void)state;
   make_world(0, 0, 0, MANY);
@@ -342,7 +301,6 @@ int main(int n, char **word) {
                                      cmocka_unit_test(test_refused_for_a_while),
                                      cmocka_unit_test(test_limits),
                                      cmocka_unit_test(test_squeezed),
-                                     cmocka_unit_test(test_waits_for_the_compiler),
-                                     cmocka_unit_test(test_no_pilot_too_late)};
+                                     cmocka_unit_test(test_waits_for_the_compiler)};
   return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -513,9 +513,6 @@ static void test_each_refusal(void **state) {
   options.forget.chain = true;
   refused(&options, "chain");
   options = fine;
-  options.store.allow_lossy = true;
-  refused(&options, "moves, lossy");
-  options = fine;
   options.limit.seconds = -1;
   refused(&options, "time");
   options = options_for("best", store_by_name("full"));

@@ -192,7 +192,7 @@ static uint32_t fail_each_allocation(const struct graph *g, uint32_t partitions)
                                            .parents = true,
                                            .keep_going = true};
     struct search_result result;
-    search_run_once(&g->ts, &options, s.budget, &result);
+    search_run(&g->ts, &options, s.budget, &result);
     is_past_all = budget_fail_once(s.budget, 0);
     assert_false(result.migration_failed);
     assert_null(result.internal_error);

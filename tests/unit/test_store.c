@@ -965,7 +965,6 @@ static uint64_t grow_through_all_sizes(uint64_t narrow_until) {
   assert_true(index_open(&index, budget, BUDGET_STORE, false));
   if (narrow_until > 0)
     index_make_narrow(&index, (struct index_widening){narrow_until, rehash_mixed, &rehashed});
-  const struct index empty = index;
   for (uint64_t id = 0; id < 700000; id++) {
     uint64_t homes = index.homes;
     assert_true(index_insert(&index, mixed(id), id));
@@ -973,7 +972,6 @@ static uint64_t grow_through_all_sizes(uint64_t narrow_until) {
       continue;
     assert_null(index_check(&index));
     assert_int_equal(index.narrow, id < narrow_until);
-    assert_int_equal(place_bytes(index.homes), index_bytes_for(&empty, id + 1));
     for (uint64_t i = 0; i <= id; i += 1 + id / 1000)
       expect_entry(&index, i);
     checked++;

@@ -90,7 +90,7 @@ static bool takes_all_memory(const struct options *o) {
   if (store->given)
     snprintf(name, sizeof name, "%.*s", (int)strcspn(store->text, ","), store->text);
   return (store_by_name(name) != NULL && store_by_name(name)->sized) ||
-         o->value[OPTION_FORGET].given || o->value[OPTION_ALLOW_LOSSY].given;
+         o->value[OPTION_FORGET].given;
 }
 
 static bool is_regular_file(const char *path) {

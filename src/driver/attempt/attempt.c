@@ -168,16 +168,6 @@ static void choose_bits(struct search_options *search, const struct search_resul
     search->store.parameter = store_best_bits(store->table_bits, first->stats.stored);
 }
 
-/* Runs one search. Returns as attempt_search() does. */
-static bool search_once(struct attempt *a, bool is_tentative, struct search_result *result) {
-  struct budget *budget = attempt_budget(a);
-  if (!is_tentative)
-    search_run(a->system.ts, &a->search, budget, result);
-  else
-    search_run_once(a->system.ts, &a->search, budget, result);
-  return result->limit != SEARCH_PROCESS_SLOTS;
-}
-
 struct runs { /* those of --runs, or the single default run */
   struct outcome_run *run;
   uint32_t n;
@@ -241,7 +231,7 @@ void attempt_search_on_ranks(struct ranks *ranks, struct division division, stru
   if (a != NULL) {
     a->search.parallel.ranks = members;
     share_answers(a, members);
-    search_run_once(a->system.ts, &a->search, attempt_budget(a), result);
+    search_run(a->system.ts, &a->search, attempt_budget(a), result);
     find_exhausted(a, members, result);
     a->search.parallel.ranks = ranks;
     if (result->limit == SEARCH_UNREADABLE)
@@ -252,21 +242,17 @@ void attempt_search_on_ranks(struct ranks *ranks, struct division division, stru
   cluster_agree(ranks, failure);
 }
 
-/* The other ranks have already received CLUSTER_PREPARE. Returns as attempt_search() does. */
-static bool lead_ranks(struct attempt *a, struct search_result *result) {
-  *result = (struct search_result){.budget = a->result.budget};
-  cluster_send(a->plan->ranks, CLUSTER_SEARCH);
-  attempt_search_on_ranks(a->plan->ranks, a->division, a, &a->failure, result);
-  return a->failure.status == 0 && result->limit != SEARCH_PROCESS_SLOTS;
-}
-
-static void search_next(struct attempt *a, struct runs *runs, bool is_tentative) {
-  struct search_result result;
+/* Under --mpi, the other ranks have already received CLUSTER_PREPARE. */
+static void search_next(struct attempt *a, struct runs *runs) {
+  struct search_result result = {.budget = a->result.budget};
   a->search.seed = runs->seed + runs->n;
-  const bool is_valid = a->search.parallel.ranks != NULL
-                            ? lead_ranks(a, &result)
-                            : search_once(a, is_tentative, &result);
-  record_run(a, runs, &result, is_valid);
+  if (a->search.parallel.ranks == NULL) {
+    search_run(a->system.ts, &a->search, attempt_budget(a), &result);
+  } else {
+    cluster_send(a->plan->ranks, CLUSTER_SEARCH);
+    attempt_search_on_ranks(a->plan->ranks, a->division, a, &a->failure, &result);
+  }
+  record_run(a, runs, &result, a->failure.status == 0 && result.limit != SEARCH_PROCESS_SLOTS);
 }
 
 /* The ranks that make the runs of the attempt's swarm, or NULL. */
@@ -317,7 +303,7 @@ static uint32_t width_of(const struct attempt *a, uint32_t all) {
 
 /* The runs of --runs share one time limit, and each has its own hash function. They stop once
  * one finds an error or is exact. A model with external state gets only one. */
-bool attempt_search(struct attempt *a, bool is_tentative) {
+bool attempt_search(struct attempt *a) {
   const struct loaded *l = a->plan->loaded;
   const uint32_t all = a->role == ATTEMPT_ASIDE ? 1 : a->plan->config->methods.runs;
   const uint32_t width = width_of(a, all);
@@ -334,7 +320,7 @@ bool attempt_search(struct attempt *a, bool is_tentative) {
     if (width > 0)
       search_wave(a, &runs, wave, MIN_OF(all - runs.n, width));
     else
-      search_next(a, &runs, is_tentative);
+      search_next(a, &runs);
     if (seconds > 0) {
       a->search.limit.seconds = began + seconds - clock_now();
       runs.are_done |= a->search.limit.seconds <= 0;

@@ -57,6 +57,7 @@ struct attempt {
   const char *title;         /* for the progress line of an ATTEMPT_ASIDE */
   struct division division;  /* under --mpi */
   bool is_repeated;          /* it has run out of memory, and another may get further */
+  bool has_disk_fallback;    /* if memory runs out, a search on disk follows this one */
   bool drops_fairness;       /* the search ignores --fairness */
   bool uses_closure;         /* it runs the stutter closure of the claim (ts/claim.h) */
   const struct claim *joint; /* if not NULL, it runs this in place of its first copy */
@@ -121,11 +122,10 @@ bool attempt_show_claims(struct attempt *, const struct claim **, uint32_t n);
 /* Makes the search end once it has had this cost, which it examines after each `step` of work.
  */
 void attempt_allow(struct attempt *, uint64_t cost, uint64_t step);
-/* Runs the search, or all those of --runs. A tentative search, which the caller may abandon,
- * makes no estimates if memory runs out. False if the result is invalid because the model must
- * be recompiled, as when the state has too few process slots. A single tentative search writes
- * only to the attempt, and to what the callbacks of its options write to. */
-bool attempt_search(struct attempt *, bool is_tentative);
+/* Runs the search, or all those of --runs. False if the result is invalid because the model
+ * must be recompiled, as when the state has too few process slots. A single search writes only
+ * to the attempt, and to what the callbacks of its options write to. */
+bool attempt_search(struct attempt *);
 /* The budget of its search: the view, if it has one. */
 struct budget *attempt_budget(const struct attempt *);
 /* Frees the result of a search that is not suspended, so that another can begin. */

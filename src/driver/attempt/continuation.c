@@ -100,7 +100,7 @@ bool continuation_search(const struct attempt *a, struct search_trail *witness,
                                      .in_last_event = true};
   }
   if (view != NULL)
-    search_run_once(view, &options, budget, r);
+    search_run(view, &options, budget, r);
   invariant_view_close(view);
   budget_free(budget, BUDGET_OTHER, row, bytes);
   return r->verdict == SEARCH_VIOLATED && r->limit == SEARCH_NO_LIMIT &&

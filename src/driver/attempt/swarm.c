@@ -284,7 +284,7 @@ static void make_run(void *swarm, uint32_t i) {
   options.summary = NULL;
   if (options.limit.seconds > 0) /* it may have waited for a thread */
     options.limit.seconds = search_seconds_until(s->began + options.limit.seconds);
-  search_run_once(s->wave->ts, &options, m->share, result);
+  search_run(s->wave->ts, &options, m->share, result);
   result->budget = s->wave->budget; /* the result outlives the share, and is charged here too */
   uint64_t min_work = atomic_load(&s->min_work);
   while (swarm_is_ended_by(result) && result->work < min_work &&

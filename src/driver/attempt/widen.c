@@ -64,11 +64,10 @@ static void report(struct attempt *a, const struct pump *pump) {
 
 /* A pump is known, so the search gets only FEW_STATES to find another error, and that limit is
  * never reported. Hands the pump's events to the result, or frees them. */
-static bool search_with_known_pump(struct attempt *a, bool is_tentative,
-                                   const struct pump *pump) {
+static bool search_with_known_pump(struct attempt *a, const struct pump *pump) {
   struct search_result *r = &a->result;
   a->search.limit.states = FEW_STATES;
-  const bool is_valid = attempt_search(a, is_tentative);
+  const bool is_valid = attempt_search(a);
   a->search.limit.states = 0;
   if (r->limit == SEARCH_MAX_STATES)
     r->limit = r->ended_by = SEARCH_NO_LIMIT;
@@ -97,13 +96,13 @@ static void look_for_pump_after(struct attempt *a, const struct net_model *net,
 }
 
 /* Returns whether the result is valid, as attempt_search() does. */
-bool widen_search(struct attempt *a, bool is_tentative, double deadline) {
+bool widen_search(struct attempt *a, double deadline) {
   assert(widen_applies(a));
   const struct net_model *net = loaded_net(a->variant->loaded);
   struct pump pump = {0};
   if (may_end_early(a) && pump_find(net, FIRST_WORK, deadline, &pump))
-    return search_with_known_pump(a, is_tentative, &pump);
-  const bool is_valid = attempt_search(a, is_tentative);
+    return search_with_known_pump(a, &pump);
+  const bool is_valid = attempt_search(a);
   if (is_valid)
     look_for_pump_after(a, net, deadline);
   return is_valid;

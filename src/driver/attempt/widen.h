@@ -13,7 +13,7 @@ bool widen_applies(const struct attempt *);
 /* Replaces attempt_search() for such a net. If the search ends at an overflow or runs out of
  * memory, and a firing sequence proves a place unbounded, that proof becomes the result's
  * error. */
-bool widen_search(struct attempt *, bool is_tentative, double deadline);
+bool widen_search(struct attempt *, double deadline);
 /* True if the search must restart with wider counters: one overflowed, can still grow, and no
  * place is proved unbounded. */
 bool widen_is_needed(const struct attempt *, double deadline);

@@ -48,7 +48,6 @@ struct cluster_command {
   double seconds;           /* time left; 0: there is no limit */
   uint32_t distrusted;      /* as in struct job_settings */
   bool is_unreduced, has_cycle, needs_full_store, skips_tree; /* copied from rank 0 */
-  bool allows_lossy;  /* as in struct search_store_options */
   bool resumes;       /* the search is the one in the checkpoint */
   bool retires_first; /* no main search needs the first variant any more */
 };

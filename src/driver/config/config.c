@@ -176,16 +176,15 @@ static struct config_methods methods_of(const struct options *o, const struct co
       .seed = v[OPTION_SEED].number,
       .runs = (uint32_t)v[OPTION_RUNS].number,
       .no_parents = v[OPTION_NO_PARENTS].given,
-      .allows_lossy = v[OPTION_ALLOW_LOSSY].given,
       .may_sort = !o->is_for_spin,
       .prefers_dfs_for_c = o->is_for_spin,
       .reduces_less = c->limits.keeps_going && !o->is_for_spin,
       .asked = rules_asked(o, c),
-      .explicit_only = name_of(FIRST_GIVEN(
-          o, OPTION_ORDER, OPTION_STORE, OPTION_FORGET, OPTION_ACTION_ORDER, OPTION_PROGRESS,
-          OPTION_NO_PARENTS, OPTION_MOVE_AFTER, OPTION_RUNS, OPTION_ALLOW_LOSSY,
-          OPTION_KEEP_GOING, OPTION_MAX_STATES, OPTION_MAX_DEPTH, OPTION_MAX_VISITS,
-          OPTION_MAX_ERRORS, OPTION_ALL_TRAILS, OPTION_CHECK, OPTION_SELF_CHECK))};
+      .explicit_only = name_of(
+          FIRST_GIVEN(o, OPTION_ORDER, OPTION_STORE, OPTION_FORGET, OPTION_ACTION_ORDER,
+                      OPTION_PROGRESS, OPTION_NO_PARENTS, OPTION_MOVE_AFTER, OPTION_RUNS,
+                      OPTION_KEEP_GOING, OPTION_MAX_STATES, OPTION_MAX_DEPTH, OPTION_MAX_VISITS,
+                      OPTION_MAX_ERRORS, OPTION_ALL_TRAILS, OPTION_CHECK, OPTION_SELF_CHECK))};
 }
 
 static struct config_plan plan_of(const struct options *o, const struct config *c) {

@@ -60,7 +60,7 @@ struct config_methods {
   uint32_t store_parameter;
   uint64_t store_size, move_after, seed;
   uint32_t runs;
-  bool no_parents, allows_lossy;
+  bool no_parents;
   bool may_sort;          /* the store `auto` may migrate to `sorted` */
   bool prefers_dfs_for_c; /* the default order is dfs if embedded C has external state, as in
                              Spin */

@@ -112,7 +112,7 @@ static void search(const struct job_sets *sets, struct variant *plain) {
   a->search.visitor = f;
   a->search.pause = (struct search_pause_options){
       .call = is_affordable, .context = f, .ticks = attempt_ticks(MAX_OF(cost, COUNTER_COST))};
-  attempt_search(a, true);
+  attempt_search(a);
 }
 
 void hidden_cuts_search(const struct job_sets *sets) {

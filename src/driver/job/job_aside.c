@@ -11,7 +11,7 @@ static bool is_proof(struct job *job, struct attempt *a) {
 }
 
 bool job_prove(struct job *job, struct attempt *a) {
-  attempt_search(a, true);
+  attempt_search(a);
   a->outcome.result = &a->result;
   a->outcome.reason = judge_endless(a->variant->loaded, &a->outcome);
   return is_proof(job, a);

@@ -157,10 +157,6 @@ static void note_sorted(void *context, const struct search_options *search, uint
   fflush(o->messages);
 }
 
-static bool may_be_lossy(const struct job *job, const struct job_task *task) {
-  return job->plan->search.store.allow_lossy && !task->effort.is_lossless;
-}
-
 /* True for a search for cycles that cannot use the disk, if the options leave Cairn the choice
  * of one that can. A variable that keeps growing is no obstacle, since breadth-first search may
  * find a cycle that lies beside the endless path. */
@@ -186,10 +182,9 @@ void job_connect(struct job *job, struct attempt *a) {
   if (a->role == ATTEMPT_NESTED)
     return;
   search->disk = disk_of(job->plan, search);
-  search->store.may_sort = a->stage == PLAN_MAIN && !a->only_proves &&
-                           job->plan->config->methods.may_sort &&
-                           !may_be_lossy(job, tasks_of(&job->tasks, a));
-  search->store.has_disk_fallback = has_disk_fallback(job->plan, search);
+  search->store.may_sort =
+      a->stage == PLAN_MAIN && !a->only_proves && job->plan->config->methods.may_sort;
+  a->has_disk_fallback = has_disk_fallback(job->plan, search);
   search->sorted = note_sorted;
 }
 
@@ -204,15 +199,6 @@ static struct profile *profile_of(const struct plan *plan, const struct job_requ
     *profile = profile_open(a->variant->loaded->ts->shape, plan->loaded->budget,
                             plan->config->output.has_profile);
   return *profile;
-}
-
-/* One thread, or all ranks, may still fit an exact store, so only that retry may become lossy.
- */
-bool job_allows_lossy(const struct job *job, const struct job_request *request) {
-  const bool may_retry =
-      job_may_use_one_thread(job, request) || job_has_more_ranks(job, request);
-  return may_be_lossy(job, &job->tasks.at[request->task]) &&
-         (!may_retry || checkpoint_is_pending(job->checkpoint));
 }
 
 uint64_t job_patience(const struct job *job, const struct job_request *request) {
@@ -289,7 +275,6 @@ static void choose_methods(struct job *job, const struct job_request *request,
   job_connect(job, a);
   search->earlier_cost = job->costs.cost;
   search->parallel.control = job->threads;
-  search->store.allow_lossy = job_allows_lossy(job, request);
   search->parallel.patience = job_patience(job, request);
   if (search->parallel.ranks != NULL && a->variant->loaded->ts->memory != NULL)
     a->variant->loaded->ts->memory->seeks_addresses = true;

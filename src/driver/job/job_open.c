@@ -2,7 +2,6 @@
 #include "driver/job/state.h"
 
 #include "driver/plan/external.h"
-#include "driver/plan/threads.h"
 
 #include "base/clean.h"
 #include "base/exit_status.h"
@@ -62,23 +61,4 @@ struct attempt *job_fail(struct job *job, const struct job_request *request, int
   else
     job_refuse(job, why);
   return NULL;
-}
-
-bool job_has_more_ranks(const struct job *job, const struct job_request *request) {
-  const struct plan *plan = job->plan;
-  const struct division division = {request->partitions, request->lenders};
-  return !threads_have_all_memory(plan) && request->role == ATTEMPT_LEADING &&
-         request->stage == PLAN_MAIN && !job->settings.is_tied &&
-         !job->tasks.at[request->task].effort.is_on_disk &&
-         plan_required_partitions(plan, &plan->task[request->task]) > 0 &&
-         division_members(plan->ranks, division) < plan->ranks->n;
-}
-
-/* Ranks that are saved do not give way: the search that replaced theirs in the checkpoint could
- * not resume on more hosts. */
-bool job_may_use_one_thread(const struct job *job, const struct job_request *request) {
-  const struct plan *plan = job->plan;
-  return request->partitions > 0 && plan->threads.is_automatic &&
-         threads_have_all_memory(plan) &&
-         (plan->ranks == NULL || job->checkpoint->write == NULL);
 }

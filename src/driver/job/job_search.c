@@ -84,7 +84,6 @@ static void prepare_ranks(struct job *job, const struct job_request *request,
       .stage = request->stage,
       .division = {request->partitions, request->lenders},
       .patience = job_patience(job, request),
-      .allows_lossy = job_allows_lossy(job, request),
       .key = *key,
       .riders = riders,
       .watched = sharing_remaining(&job->tasks, request->task, riders),
@@ -250,8 +249,7 @@ void job_run_search(struct job_run *run) {
   const uint64_t left = budget_left_nominal(budget) + a->bytes;
   if (run->deadline > 0)
     a->search.limit.seconds = search_seconds_until(run->end);
-  run->is_valid = widen_applies(a) ? widen_search(a, run->request.is_tentative, run->deadline)
-                                   : attempt_search(a, run->request.is_tentative);
+  run->is_valid = widen_applies(a) ? widen_search(a, run->deadline) : attempt_search(a);
   if (r->error.kind != SEARCH_NO_ERROR || run->request.slot == NULL) {
     search_discard(a->suspended);
     a->suspended = NULL;
@@ -312,7 +310,7 @@ static struct attempt *furthest(struct job_tasks *tasks, struct attempt *a) {
   const struct disk disk = a->result.disk;
   tasks_drop(tasks, a);
   tasks_activate(tasks, tasks_take(tasks, attempt_task(before)));
-  if (before->search.store.has_disk_fallback)
+  if (before->has_disk_fallback)
     tasks->active->result.disk = disk;
   return tasks->active;
 }

@@ -132,7 +132,7 @@ static void search_levels(struct job *job, struct attempt *a) {
   search->as_found = true;
   struct search_result r = {.budget = a->result.budget};
   const bool has_shorter =
-      !b->uses_closure && b->joint == NULL && attempt_search(b, true) &&
+      !b->uses_closure && b->joint == NULL && attempt_search(b) &&
       b->result.verdict == SEARCH_VIOLATED && b->result.error.trail.initial != TS_NONE &&
       b->result.error.trail.n_events < n_events &&
       !judge_overruns_claim(b->variant->loaded, b->system.base->shape->product_of,

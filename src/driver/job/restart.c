@@ -4,6 +4,7 @@
 #include "driver/attempt/judge.h"
 #include "driver/attempt/widen.h"
 #include "driver/job/state.h"
+#include "driver/plan/threads.h"
 #include "driver/refine/refinement.h"
 
 #include "search/parallel/pace.h"
@@ -49,11 +50,17 @@ static bool suits_sorted(const struct attempt *a) {
 
 /* The stores of several partitions need more memory than a single store, so one thread may get
  * further if the store `sorted` is ruled out. A resumed search is not repeated, because that
- * would overwrite its checkpoint. Nor is a tentative one, which may be abandoned anyway. */
+ * would overwrite its checkpoint. Nor is a tentative one, which may be abandoned anyway. Ranks
+ * that are saved do not give way: the search that replaced theirs in the checkpoint could not
+ * resume on more hosts. */
 static bool may_fit_one_thread(const struct job *job, const struct job_request *request,
                                const struct attempt *a) {
-  return job_may_use_one_thread(job, request) && !request->is_tentative && !suits_sorted(a) &&
-         a->search.checkpoint.resume == NULL && a->result.limit == SEARCH_MEMORY;
+  const struct plan *plan = job->plan;
+  return request->partitions > 0 && plan->threads.is_automatic &&
+         threads_have_all_memory(plan) &&
+         (plan->ranks == NULL || job->checkpoint->write == NULL) && !request->is_tentative &&
+         !suits_sorted(a) && a->search.checkpoint.resume == NULL &&
+         a->result.limit == SEARCH_MEMORY;
 }
 
 static bool may_fit_full_store(const struct plan *plan, const struct attempt *a) {
@@ -61,28 +68,15 @@ static bool may_fit_full_store(const struct plan *plan, const struct attempt *a)
          search_needs_full_store(&a->result, a->system.base->shape);
 }
 
-/* True if the states did not fit into `tree`, although a lossy store was allowed; or if they
- * went there for a disk that had less room than it seemed. */
+/* True if the states went to `tree` for a disk that had less room than it seemed. */
 static bool may_fit_without_tree(const struct plan *plan, const struct attempt *a) {
   const struct search_result *r = &a->result;
   if (r->ended_by != SEARCH_MEMORY || a->search.store.skips_tree ||
       ts_external(plan->loaded->ts) != NULL)
     return false;
-  if (a->search.store.allow_lossy)
-    return r->migration_failed && (r->next_kind->has & STORE_EXACT);
   return r->stats.memory.is_sorted && (r->has_drained || r->n_migrations > 1) &&
          r->disk.error > 0 && !r->disk.has_lost_data &&
          r->disk.peak / SEARCH_AMPLE_DISK < budget_limit(plan->loaded->budget);
-}
-
-/* True if no lossy store could take the states, but `sorted` could without --allow-lossy. */
-static bool may_fit_exactly(const struct plan *plan, const struct attempt *a) {
-  struct search_options exact = a->search;
-  exact.store.allow_lossy = false;
-  return a->search.store.allow_lossy && a->result.ended_by == SEARCH_MEMORY &&
-         a->result.next_kind != NULL && a->stage == PLAN_MAIN && rules_may_sort(&exact) &&
-         exact.disk.folder != NULL && plan->ranks == NULL &&
-         ts_external(plan->loaded->ts) == NULL;
 }
 
 /* A search goes on for a while after it has declined the disk, so its profile knows more now.
@@ -155,6 +149,17 @@ bool restart_wants_threads(const struct job_tasks *tasks, const struct search_st
                       work);
 }
 
+/* True if the request is for a main search that would have more memory on all ranks. */
+static bool has_more_ranks(const struct job *job, const struct job_request *request) {
+  const struct plan *plan = job->plan;
+  const struct division division = {request->partitions, request->lenders};
+  return !threads_have_all_memory(plan) && request->role == ATTEMPT_LEADING &&
+         request->stage == PLAN_MAIN && !job->settings.is_tied &&
+         !job->tasks.at[request->task].effort.is_on_disk &&
+         plan_required_partitions(plan, &plan->task[request->task]) > 0 &&
+         division_members(plan->ranks, division) < plan->ranks->n;
+}
+
 /* The reasons for another number of threads or ranks. A search in the store `sorted` has too
  * much to lose. */
 static enum restart lanes_reason(const struct job *job, const struct job_request *request,
@@ -167,7 +172,7 @@ static enum restart lanes_reason(const struct job *job, const struct job_request
   if (r->ended_by == SEARCH_ABANDONED && !job->stop.has_failed_fast &&
       request->wants_more_ranks)
     return RESTART_MORE_RANKS;
-  if (r->limit == SEARCH_MEMORY && !request->is_tentative && job_has_more_ranks(job, request))
+  if (r->limit == SEARCH_MEMORY && !request->is_tentative && has_more_ranks(job, request))
     return RESTART_ALL_RANKS;
   if (r->ended_by == SEARCH_ABANDONED && !job->stop.has_failed_fast &&
       restart_wants_threads(&job->tasks, &r->stats, r->work))
@@ -186,8 +191,7 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
   const bool lacks_memory = needs_more_memory(job, request, a);
   if (for_lanes != RESTART_NONE)
     return for_lanes;
-  if (a->result.ended_by == SEARCH_MEMORY && a->search.store.has_disk_fallback &&
-      !request->is_tentative)
+  if (a->result.ended_by == SEARCH_MEMORY && a->has_disk_fallback && !request->is_tentative)
     return RESTART_ON_DISK;
   if (has_stopped_growing(job, a))
     return RESTART_BOUNDED;
@@ -199,8 +203,6 @@ static enum restart leader_reason(const struct job *job, const struct job_reques
     return RESTART_FULL_STORE;
   if (may_fit_one_thread(job, request, a))
     return RESTART_ONE_THREAD;
-  if (lacks_memory && may_fit_exactly(job->plan, a))
-    return RESTART_LOSSLESS;
   return lacks_memory && may_fit_unreduced(job, request, a) ? RESTART_UNREDUCED : RESTART_NONE;
 }
 
@@ -297,19 +299,10 @@ static void use_full_store(struct job *job, struct attempt *a) {
 
 static void skip_tree(struct job *job, struct attempt *a) {
   char how[160];
-  snprintf(how, sizeof how, "without the store tree: %s%s",
-           a->search.store.allow_lossy ? "the states did not fit into it"
-                                       : "the files have failed: ",
-           a->search.store.allow_lossy ? "" : disk_error_text(&a->result.disk));
+  snprintf(how, sizeof how, "without the store tree: the files have failed: %s",
+           disk_error_text(&a->result.disk));
   job->settings.skips_tree = true;
   note_restart(job, how);
-  keep_exhausted(job, a);
-}
-
-static void stay_lossless(struct job *job, struct attempt *a) {
-  TASKS_SET(&job->tasks, attempt_task(a), is_lossless, true);
-  job->settings.skips_tree = false;
-  note_restart(job, "with exact stores: the states did not fit into a lossy one");
   keep_exhausted(job, a);
 }
 
@@ -431,9 +424,6 @@ void restart_prepare(struct job *job, enum restart reason, struct attempt *a) {
     return;
   case RESTART_WITHOUT_TREE:
     skip_tree(job, a);
-    return;
-  case RESTART_LOSSLESS:
-    stay_lossless(job, a);
     return;
   }
   drop_attempt(job, a);

@@ -22,7 +22,6 @@ enum restart {
   RESTART_MORE_MEMORY,   /* memory ran out while the rest of the job held some */
   RESTART_FULL_STORE,    /* the shared parts of deleted states filled the store `auto` */
   RESTART_WITHOUT_TREE,  /* the store `auto` may get further if it does not go through `tree` */
-  RESTART_LOSSLESS,      /* it may get further on the disk than in a lossy store */
   RESTART_ONE_THREAD,    /* automatic threads ran out of memory */
   RESTART_UNREDUCED,     /* the reduced variant itself has taken memory that was needed */
   RESTART_ALL_RANKS,     /* some of the ranks ran out of memory */

@@ -40,11 +40,6 @@ void job_init(struct job *, struct plan *, struct checkpoint *);
 void job_open(struct job *);
 void job_close(struct job *);
 
-/* True if the request is for a main search that would have more memory on all ranks. */
-bool job_has_more_ranks(const struct job *, const struct job_request *);
-/* True if it is for a parallel search that one thread may repeat when memory runs out. */
-bool job_may_use_one_thread(const struct job *, const struct job_request *);
-
 /* Records that a search could not begin, unless the request is optional, and returns NULL.
  * Status 3 leaves the task undecided, unless its main search is still to come; any other
  * refuses the job. A failure during a pause is ignored. */
@@ -54,8 +49,7 @@ struct attempt *job_fail(struct job *, const struct job_request *, int status, c
 
 /* Opens an attempt with the variant and the result of another, but without its trail. */
 struct attempt *job_begin_copy(struct job *, struct job_request, const struct attempt *);
-/* Two options of the request's search (search/options.h). */
-bool job_allows_lossy(const struct job *, const struct job_request *);
+/* An option of the request's search (search/options.h). */
 uint64_t job_patience(const struct job *, const struct job_request *);
 /* Lets the attempt's search write and resume checkpoints, if it is one that is saved. Returns
  * why it cannot be resumed, or NULL. */

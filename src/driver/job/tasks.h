@@ -41,7 +41,6 @@ struct job_effort {
   uint64_t is_shared;    /* 1: it was answered as a rider */
   uint64_t is_unaudited; /* 1: it was answered under --no-audit */
   uint64_t is_unreduced; /* 1: its reduced variant has left too little memory for its search */
-  uint64_t is_lossless;  /* 1: its searches do without --allow-lossy */
   uint64_t is_on_disk;   /* 1: its main search for cycles is the one that can use the disk */
   uint64_t paths;        /* in a checkpoint: the number of paths that follow its result */
   uint64_t needs_all_ranks;             /* 1: its main search has run out of memory on fewer */

@@ -428,7 +428,6 @@ const struct engine *methods_engine(const struct config *config,
 static const char *judge(struct methods *m, const struct config *config, struct loaded *l,
                          struct search_options *search, uint64_t memory) {
   *m = (struct methods){.order_expression = TS_NONE, .level = TS_NONE};
-  search->store.allow_lossy = config->methods.allows_lossy;
   search->limit.visits = config->limits.visits;
   search->limit.visits_per_state = config->limits.names_visits ? 0 : METHODS_MAX_VISITS;
   /* The plan may leave a search for components to rank 0. */

@@ -165,7 +165,7 @@ static enum finding search_markings(struct future *f, struct budget *budget, uin
                                          .visit = is_consistent,
                                          .visitor = f};
   struct search_result r;
-  search_run_once(&f->model.ts, &options, budget, &r);
+  search_run(&f->model.ts, &options, budget, &r);
   search_result_free(&r);
   if (r.limit != SEARCH_NO_LIMIT)
     return r.limit == SEARCH_ANSWERED ? REFUTED

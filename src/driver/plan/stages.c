@@ -185,7 +185,7 @@ void stages_make_probe(struct search_options *search, enum search_siblings sibli
   if (store_defers(search->store.kind))
     search->store.kind = store_kinds[0];
   search->store.encodes = search->store.migrates;
-  search->store.migrates = search->store.allow_lossy = false;
+  search->store.migrates = false;
   search->store.migrate_after = 0;
   search->seed += n;
   search->shortens = true;

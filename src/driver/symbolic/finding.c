@@ -47,7 +47,7 @@ static bool search_briefly(const struct session *s, struct symbolic *engine,
       .first_property = s->options.ignores_properties ? shape->n_properties : 0,
       .visit = engine != NULL ? test_state : NULL,
       .visitor = &c};
-  search_run_once(l->ts, &options, l->budget, r);
+  search_run(l->ts, &options, l->budget, r);
   search_result_trim(r);
   return !c.has_missed && r->error.kind == SEARCH_NO_ERROR;
 }

@@ -11,39 +11,8 @@
 #include <stdarg.h>
 #include <string.h>
 
-/* A store is advised only if it surely takes at most this part of the memory, and if the time
- * limit lets it be this many times slower. */
-enum { STORE_PART = 2, STORE_SLOWDOWN = 20 };
 /* A store that ends below this part of the budget may have had no room to migrate. */
 enum { MIGRATION_PART = 4 };
-
-/* Beside a store that cannot return states, a cycle search may need more memory than it saves.
- */
-static bool allows(const struct outcome *run, struct search_store_options store) {
-  struct search_options other = *run->search;
-  other.store = store;
-  return (store.kind->has & STORE_EXACT) && search_refusal(&other) == NULL &&
-         (other.engine == NULL || (store.kind->has & STORE_GETS));
-}
-
-/* Compares the upper estimates with what the search really took, which may have encoded its
- * states. If a store cannot return states, the open ones are kept whole. NULL if none is
- * better, or the open states take most of the memory. */
-static const struct store_kind *smaller_store(const struct outcome *run) {
-  const struct search_result *r = run->result;
-  const struct search_stats *f = &r->stats;
-  const double seconds = run->search->limit.seconds;
-  const double open = (double)f->peak.open * ts_stride(run->shape);
-  if (f->forgetting.is_used || f->memory.open > STORE_PART * f->memory.store.bytes ||
-      (seconds > 0 && seconds < STORE_SLOWDOWN * f->seconds))
-    return NULL;
-  for (const struct search_estimate *e = r->estimate; e < r->estimate + r->n_estimates; e++)
-    if (e->kind != r->store && allows(run, (struct search_store_options){.kind = e->kind}) &&
-        STORE_PART * e->high * (double)f->stored + (e->kind->has & STORE_GETS ? 0 : open) <=
-            (double)f->memory.store.bytes)
-      return e->kind;
-  return NULL;
-}
 
 /* The options to try, the most promising first. A long one has lines of its own, which its text
  * separates; short ones share them. */
@@ -148,7 +117,6 @@ static bool could_use_disk(const struct outcome *run) {
 static void advise_on_memory(const struct outcome *run, struct advice *a) {
   const struct search_result *r = run->result;
   const struct search_options *o = run->search;
-  const struct store_kind *smaller = o->store.allow_lossy ? NULL : smaller_store(run);
   const bool could_migrate = !o->store.migrates && r->store == store_kinds[0] &&
                              o->forget.kind == NULL && rules_can_migrate(o->order.kind) &&
                              r->stats.memory.store.bytes > run->memory_limit / MIGRATION_PART;
@@ -157,9 +125,8 @@ static void advise_on_memory(const struct outcome *run, struct advice *a) {
     put_option(a, false, "--store sorted%s%s%s", has_levels ? "" : " --order bfs",
                is_cycle_search(run) && !has_levels ? " --cycles owcty" : "",
                run->plan != NULL ? " --plan auto" : "");
-  } else if (could_migrate || smaller != NULL) {
-    put_option(a, false, "--store %s%s", could_migrate ? "auto" : smaller->name,
-               run->plan != NULL ? " --plan auto" : "");
+  } else if (could_migrate) {
+    put_option(a, false, "--store auto%s", run->plan != NULL ? " --plan auto" : "");
   }
   advise_on_disk(run, a);
   add_option(a, r->parallel.ranks > 0, "more hosts");

@@ -393,7 +393,7 @@ static void write_costs(struct json *json, const struct outcome *run,
   json_close_object(json);
 }
 
-/* The final store, the migrations that led to it, and the estimated size of each store. */
+/* The final store, and the migrations that led to it. */
 static void write_stores(struct json *json, const struct search_result *r) {
   json_put_string(json, "store_in_use", r == NULL || r->store == NULL ? NULL : r->store->name);
   json_open_array(json, "moves", true);
@@ -406,17 +406,6 @@ static void write_stores(struct json *json, const struct search_result *r) {
   }
   json_close_array(json);
   json_open_array(json, "store_estimates", true);
-  for (uint32_t i = 0; r != NULL && i < r->n_estimates; i++) {
-    json_open_object(json, NULL, true);
-    json_put_string(json, "store", r->estimate[i].kind->name);
-    json_put_real(json, "bytes_per_state", r->estimate[i].bytes);
-    json_put_real(json, "least", r->estimate[i].low);
-    json_put_real(json, "most", r->estimate[i].high);
-    json_put_unsigned(json, "states", r->estimate[i].states);
-    json_put_unsigned(json, "bytes",
-                      (uint64_t)(r->estimate[i].bytes * (double)outcome_reached(&r->stats)));
-    json_close_object(json);
-  }
   json_close_array(json);
 }
 

@@ -106,8 +106,7 @@ static struct claim_scc part_of(const struct ndfs *d, const uint8_t *state) {
  *
  * If the store keeps bits per state, the colours are there. With any other store, lossy ones
  * included, cyan states are recognised by their hashes, and a second store of the same kind
- * holds the red ones. A colour is thus as reliable as the store itself. A migration to such a
- * store converts the colours.
+ * holds the red ones. A colour is thus as reliable as the store itself.
  */
 
 /* What identifies row i's state on the path: its ref, or else its hash. */
@@ -179,20 +178,9 @@ static bool colouring_serialize(struct dfs_colouring *c, struct sink *sink) {
 
 /* ---- colours in a migration to another store ---- */
 
-/* Fills `cyan` with the hashes of the path, while the old store can still return its states. */
-static bool hash_path(struct dfs_colouring *c) {
-  struct search *s = c->worker->search;
-  uint8_t *row = rows_at(&c->probe, 0);
-  for (uint64_t i = 0; i < c->n; i++) {
-    const uint32_t length = s->store_kind->get(c->worker->store, c->path[i], row);
-    if (!path_push(&c->cyan, hash_raw(s->hash, row, length)))
-      return false;
-  }
-  return true;
-}
-
-/* The engine's migration callbacks. Colours in store bits either stay there or move to a second
- * store. Once there is a second store, migration is refused. */
+/* The engine's migration callbacks. Colours in store bits stay there. Only releases up to 2.0.0
+ * began to move them to a second store, so such a migration is being reopened, with an empty
+ * path. */
 static bool colouring_begin_migration(struct dfs_colouring *c, const struct store_kind *to) {
   const unsigned has = c->worker->search->store_kind->has;
   c->n_migrated = 0;
@@ -200,15 +188,12 @@ static bool colouring_begin_migration(struct dfs_colouring *c, const struct stor
     return false;
   if (to->has & STORE_KEEPS_BITS)
     return (has & STORE_IDS) != 0;
-  if (!(has & STORE_GETS) || !open_red_store(c, to) || !hash_path(c)) {
+  assert(c->n == 0);
+  if (!open_red_store(c, to)) {
     close_red_store(c);
     return false;
   }
   c->in_store = false;
-  for (uint64_t i = 0; i < c->n; i++) {
-    c->path[i] = c->cyan.at[i];
-    c->flags[i] &= (uint8_t)~COLOURING_ALL_RED;
-  }
   return true;
 }
 

@@ -43,7 +43,6 @@ static struct search_options first_options(const struct search_options *options)
   first.watch = NULL;
   first.visit = NULL;
   first.parents = false;
-  first.growth = NULL;
   /* With checkpoints it gets all the time, since an unfinished first search cannot be
    * resumed. */
   if (options->checkpoint.write == NULL)

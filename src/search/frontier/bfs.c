@@ -21,8 +21,6 @@
 #include "base/array.h"
 #include "store/deferral.h"
 
-#define QUEUE_SLACK (UINT64_C(2) << 20) /* bytes that a queue's blocks may leave unused */
-
 struct frontier {
   struct frontier_config config;
   struct rows rows;
@@ -327,36 +325,11 @@ static uint64_t bfs_first_open(const struct frontier *f) {
 
 /* ---- migration: the states move to a more compact store when memory is short ---- */
 
-/* True if the queue must switch from refs to packed states, because `to` has no usable refs. */
+/* True if the queue must switch from refs to packed states, because `to` has no usable refs.
+ * Only releases up to 2.0.0 began such a migration, so it is being reopened, with an empty
+ * queue. */
 static bool becomes_packed(const struct frontier *f, const struct store_kind *to) {
   return f->queue.keeps == QUEUE_REFS && (to->has & (STORE_HANDLES | STORE_DEFERS)) == 0;
-}
-
-/* `slack` allows for partly filled blocks; these double in size, so a short queue may waste as
- * much as it holds. */
-static uint64_t bfs_migration_bytes(const struct frontier *f, const struct store_kind *to) {
-  uint64_t waiting = f->queue.tail - f->queue.head;
-  uint64_t bytes = waiting * pack_bytes(f->pack), freed = waiting * f->queue.item_bytes;
-  uint64_t slack = bytes < QUEUE_SLACK ? bytes + QUEUE_SLACK / 32 : QUEUE_SLACK;
-  if (f->queue.file.disk != NULL)
-    bytes = 0;
-  if (!becomes_packed(f, to))
-    return 0;
-  return (bytes > freed ? bytes - freed : 0) + slack;
-}
-
-/* Replaces the queued refs by packed states, while the old store can still be read. */
-static void pack_all(struct frontier *f) {
-  struct open open;
-  f->next.head = f->queue.head;
-  f->next.tail = f->queue.head;
-  while (!queue_is_empty(&f->queue) && !f->failed) {
-    f->failed = !queue_prepare(&f->queue);
-    if (f->failed)
-      return;
-    queue_take(&f->queue, f->spare, &open);
-    f->failed = !queue_add(&f->next, 0, f->spare, open.length);
-  }
 }
 
 static bool bfs_begin_migration(struct frontier *f, const struct store_kind *to) {
@@ -370,8 +343,7 @@ static bool bfs_begin_migration(struct frontier *f, const struct store_kind *to)
   f->next.head = f->queue.head;
   f->next.tail = f->queue.head;
   f->next.file.disk = f->queue.file.disk;
-  if (f->queue.keeps == QUEUE_REFS)
-    pack_all(f);
+  assert(f->queue.keeps != QUEUE_REFS || queue_is_empty(&f->queue));
   return true;
 }
 
@@ -529,7 +501,6 @@ const struct frontier_kind frontier_bfs = {
     .add = bfs_add,
     .idle = bfs_idle,
     .first_open = bfs_first_open,
-    .migration_bytes = bfs_migration_bytes,
     .migrate = bfs_begin_migration,
     .migrated = bfs_state_migrated,
     .use = bfs_end_migration,

@@ -351,12 +351,6 @@ static uint64_t dfs_path(const struct frontier *f, struct ts_event *event) {
 
 /* The stack does not depend on the store, so a migration only invalidates the parents' refs. */
 
-static uint64_t dfs_migration_bytes(const struct frontier *f, const struct store_kind *to) {
-  (void)f;
-  (void)to;
-  return 0;
-}
-
 static bool dfs_begin_migration(struct frontier *f, const struct store_kind *to) {
   (void)f;
   (void)to;
@@ -432,7 +426,6 @@ const struct frontier_kind frontier_dfs = {
     .likely = dfs_likely,
     .soon = dfs_upcoming_hashes,
     .path = dfs_path,
-    .migration_bytes = dfs_migration_bytes,
     .migrate = dfs_begin_migration,
     .migrated = dfs_state_migrated,
     .use = dfs_end_migration,

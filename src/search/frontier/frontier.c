@@ -31,7 +31,6 @@ static const struct interface_function functions[] = {
     INTERFACE(frontier_kind, first_open, FRONTIER_NUMBERED),
     INTERFACE(frontier_kind, path, FRONTIER_PATH),
     INTERFACE(frontier_kind, add_gain, FRONTIER_BY_GAIN),
-    INTERFACE(frontier_kind, migration_bytes, FRONTIER_MIGRATES),
     INTERFACE(frontier_kind, migrate, FRONTIER_MIGRATES),
     INTERFACE(frontier_kind, migrated, FRONTIER_MIGRATES),
     INTERFACE(frontier_kind, use, FRONTIER_MIGRATES),

@@ -161,10 +161,8 @@ struct frontier_kind {
    * (forget/pseudo_root.c). */
   void (*add_gain)(struct frontier *, uint32_t node, int32_t more);
 
-  /* These four go with FRONTIER_MIGRATES. The first returns the bytes that the order would need
-   * for a migration to this kind of store. */
-  uint64_t (*migration_bytes)(const struct frontier *, const struct store_kind *to);
-  /* Prepares for a migration while the old store can still be read. Returns false, with nothing
+  /* These three go with FRONTIER_MIGRATES.
+   * Prepares for a migration while the old store can still be read. Returns false, with nothing
    * changed, if the order cannot migrate; a lack of memory is reported later, by migrated().
    * Called between two expansions, or between the store's answers and settled(). */
   bool (*migrate)(struct frontier *, const struct store_kind *to);

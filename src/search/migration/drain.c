@@ -4,6 +4,9 @@
  * of `tree`), so the migration needs no memory of its own. But it cannot be undone. If a limit
  * cuts it short, and `sorted` cannot take over, states are lost; the search then ends and
  * reports that.
+ *
+ * A search that is resumed from a checkpoint of 2.0.0 or earlier may also be draining into
+ * `automaton` or a lossy store, or out of `compact`.
  */
 #include "search/migration/migration.h"
 #include "search/reduce/apply.h"
@@ -12,20 +15,9 @@
 
 /* ---- preparation ---- */
 
-/* Whether the memory that the frontier needs for this kind is available, and small enough to
- * leave a gain. A forced migration (--move-after) need not gain. */
-static bool is_worthwhile(const struct search *s, const struct store_kind *kind) {
-  struct store_usage usage;
-  const uint64_t needed = s->worker->order->migration_bytes(s->worker->frontier, kind);
-  s->store_kind->usage(s->store, &usage);
-  const bool is_forced = s->options->store.migrate_after > 0;
-  return needed == 0 ||
-         (needed < budget_left(s->budget) && (is_forced || needed < usage.reserved / 2));
-}
-
 /* If the engine refuses, the frontier is depth-first and has nothing to undo. That refusal is
  * final, because each attempt may cost a pass over the whole path. */
-static bool prepare_parts(struct search *s, const struct store_kind *kind) {
+bool search_prepare_drain(struct search *s, const struct store_kind *kind) {
   struct worker *w = s->worker;
   if (!w->order->migrate(w->frontier, kind))
     return false;
@@ -34,10 +26,6 @@ static bool prepare_parts(struct search *s, const struct store_kind *kind) {
     return false;
   }
   return true;
-}
-
-bool search_prepare_drain(struct search *s, const struct store_kind *kind) {
-  return is_worthwhile(s, kind) && prepare_parts(s, kind);
 }
 
 /* Frees what the old store needs only for lookups, and opens the new one. False if memory ran
@@ -54,7 +42,7 @@ static bool open_target(struct search *s) {
 }
 
 bool search_reopen_draining(struct search *s) {
-  return prepare_parts(s, s->migration.to.kind) && open_target(s);
+  return search_prepare_drain(s, s->migration.to.kind) && open_target(s);
 }
 
 /* ---- the states ---- */
@@ -69,6 +57,13 @@ static void convert_marks(struct search *s, uint32_t n) {
         queue_proviso_mark(&w->reducer.queue_proviso, s->migration.rows.ref[i], first_open);
 }
 
+static void hash_rows(struct search *s, uint32_t n) {
+  struct rows *rows = &s->migration.rows;
+  for (uint32_t i = 0; i < n; i++)
+    rows->hash[i] =
+        hash_finish(hash_raw(s->hash, rows_at(rows, i), rows->batch.edge[i].length));
+}
+
 /* Takes the next states from the old store into migration.rows, with their hashes and bits.
  * Returns their number, which is 0 at the end. */
 static uint32_t take_rows(struct search *s) {
@@ -79,7 +74,7 @@ static uint32_t take_rows(struct search *s) {
     return 0;
   migration->rows.batch.n = n;
   if (s->store_kind->has & STORE_GETS) /* any other store hands out only hashes */
-    search_hash_migrating(s, n);
+    hash_rows(s, n);
   if (s->store_has_marks && (s->store_kind->has & STORE_IDS))
     convert_marks(s, n);
   return n;
@@ -156,14 +151,9 @@ static void rescue_partial(struct search *s, const struct open_range *range) {
 
 void search_begin_draining(struct search *s, const struct store_kind *kind,
                            const struct open_range *range) {
-  struct store_usage usage;
-  s->store_kind->usage(s->store, &usage);
   s->result->has_drained = true;
-  s->migration.to = (struct migration_target){
-      .kind = kind,
-      .config = {.kept_bits = usage.kept_bits,
-                 .states = s->worker->stats.stored,
-                 .available = usage.reserved + budget_left_nominal(s->budget)}};
+  s->migration.to =
+      (struct migration_target){.kind = kind, .config.states = s->worker->stats.stored};
   if (!open_target(s))
     rescue_unmoved(s, range);
 }

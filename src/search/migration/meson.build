@@ -1,2 +1,2 @@
-search_sources += files('copy.c', 'curve.c', 'drain.c', 'estimate.c', 'move.c', 'next_store.c', 'sample.c',
-  'target.c', 'to_sorted.c', 'trials.c', 'trigger.c')
+search_sources += files('drain.c', 'move.c', 'next_store.c', 'old_copy.c', 'sample.c', 'target.c', 'to_sorted.c',
+  'trigger.c')

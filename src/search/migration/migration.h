@@ -1,6 +1,6 @@
 /* migration.h - moves a running search to another store.
  *
- * Each of the three methods has a function that begins it, and one that continues it for a
+ * Each of the two methods has a function that begins it, and one that continues it for a
  * slice of a few milliseconds. It is under way as long as migration.to is open. If it ends with
  * states lost, it sets the limit and `migration_failed`, and the store must not be used again.
  * A third function repeats the beginning on the empty parts of a resumed search, so that these
@@ -64,8 +64,7 @@ void search_await_memory(struct search *, uint64_t bytes);
 
 /* drain.c */
 
-/* Prepares the frontier and the engine for draining. False if either refuses, or if the
- * migration would gain too little. */
+/* Prepares the frontier and the engine for draining. False if either refuses. */
 bool search_prepare_drain(struct search *, const struct store_kind *);
 /* Drains the store into a new one of this kind, or into `sorted` if that does not fit. */
 void search_begin_draining(struct search *, const struct store_kind *,
@@ -84,27 +83,20 @@ void search_hold_reserve(struct search *);
 void search_release_reserve(struct search *);
 /* Drains the store into a new one of that kind. The range has the decoded rows that are
  * answered but not settled. `partial`, unless NULL, has the states before migration.cursor,
- * apart from some of migration.rows. Nothing begins if the search may not sort or declines to,
- * which is final and leaves the states alone. */
+ * apart from some of migration.rows. Nothing begins if `partial` cannot return its states, or
+ * if the search may not sort or declines to, which is final and leaves the states alone. */
 void search_begin_sorting(struct search *, const struct open_range *,
                           const struct migration_target *partial);
 void search_continue_sorting(struct search *, const struct open_range *,
                              const struct migration_target *partial);
 bool search_reopen_sorting(struct search *);
 
-/* copy.c */
+/* old_copy.c */
 
-/* Whether a migration to this kind of store must copy the states. */
-bool search_must_copy(const struct search *, const struct store_kind *);
-/* Hashes the first n rows of migration.rows. */
-void search_hash_migrating(struct search *, uint32_t n);
-/* Whether the frontier is expected to fit into memory after such a migration. */
-bool search_may_copy(const struct search *, const struct store_kind *);
-/* Copies all states into a new store. If the copy does not fit, the old store stays, and this
- * kind is ruled out. */
-void search_begin_copying(struct search *, const struct store_kind *);
-void search_continue_copying(struct search *);
-bool search_reopen_copying(struct search *);
+/* Whether the running migration is a copy that an earlier release began. */
+bool search_is_old_copy(const struct search *);
+bool search_reopen_old_copy(struct search *);
+void search_end_old_copy(struct search *);
 
 /* target.c */
 

@@ -3,7 +3,7 @@
  *
  * A migration starts when memory is nearly exhausted (trigger.c), or when an allocation for the
  * store, the stack or the parent links fails. Its target is chosen in next_store.c. The states
- * get there by draining the old store (drain.c), by copying it (copy.c), or by handing
+ * get there by draining the old store (drain.c), or by handing
  * everything to the store `sorted` (to_sorted.c). If none of that is possible, the queue may
  * still spill to disk. The rows for a migration are allocated when the search begins.
  *
@@ -25,10 +25,7 @@
 
 #include <string.h>
 
-enum {
-  STATE_NANOSECONDS = 300, /* charged to the work clock for each migrated state */
-  LOADING_PART = 64        /* loading needs this part of the budget beyond what was saved */
-};
+enum { STATE_NANOSECONDS = 300 }; /* charged to the work clock for each migrated state */
 
 /* ---- the rows in transit ---- */
 
@@ -77,21 +74,8 @@ void search_close_migration(struct search *s) {
 /* ---- one migration ---- */
 
 /* Spills the queue to disk, unless the store `sorted` may make better use of that. */
-static bool spill(struct search *s, bool is_for_migration) {
-  return !search_may_sort(s) && search_spill(s, is_for_migration);
-}
-
-/* Makes the frontier and the engine ready for this kind. False if they do not allow it. */
-static bool prepare(struct search *s, const struct store_kind *kind) {
-  if (store_defers(kind))
-    return true;
-  if (!search_must_copy(s, kind))
-    return search_prepare_drain(s, kind);
-  if (budget_limit(s->budget) <= s->migration.copy_failed_in)
-    return false;
-  if (!search_may_copy(s, kind))
-    (void)spill(s, true);
-  return search_may_copy(s, kind);
+static bool spill(struct search *s) {
+  return !search_may_sort(s) && search_spill(s, false);
 }
 
 /* Polls the clock after a slice, and ends the migration if its target is no longer open. */
@@ -101,7 +85,7 @@ static void end_slice(struct search *s) {
   if (m->to.store != NULL)
     return;
   m->is_running = m->adds_marks = false;
-  m->cursor = m->pass = 0;
+  m->cursor = 0;
   search_plan_migration(s);
 }
 
@@ -109,15 +93,14 @@ static void end_slice(struct search *s) {
  * then needs no rows. */
 static bool begin(struct search *s, const struct store_kind *kind,
                   const struct open_range *range) {
-  if (kind == s->migration.refused || s->migration.is_running || s->stop || !prepare(s, kind))
+  if (kind == s->migration.refused || s->migration.is_running || s->stop ||
+      (!store_defers(kind) && !search_prepare_drain(s, kind)))
     return false;
   for (uint32_t i = 0; range->rows != NULL && i < range->rows->batch.n; i++)
     rows_decode(range->rows, i, s->codec); /* the next store needs them */
   s->migration.is_running = true;
   if (store_defers(kind))
     search_begin_sorting(s, range, NULL);
-  else if (search_must_copy(s, kind))
-    search_begin_copying(s, kind);
   else
     search_begin_draining(s, kind, range);
   end_slice(s);
@@ -128,8 +111,8 @@ static void run_slice(struct search *s, const struct open_range *range) {
   const struct store_kind *kind = s->migration.to.kind;
   if (store_defers(kind))
     search_continue_sorting(s, range, NULL);
-  else if (search_must_copy(s, kind))
-    search_continue_copying(s);
+  else if (search_is_old_copy(s))
+    search_end_old_copy(s);
   else
     search_continue_draining(s, range);
   clock_spend(STATE_NANOSECONDS * search_slice_states(s));
@@ -142,9 +125,9 @@ bool search_reopen_migration(struct search *s) {
     sink_refuse(s->options->checkpoint.resume, "was written for another store");
     return false;
   }
-  return store_defers(kind)          ? search_reopen_sorting(s)
-         : search_must_copy(s, kind) ? search_reopen_copying(s)
-                                     : search_reopen_draining(s);
+  return store_defers(kind)      ? search_reopen_sorting(s)
+         : search_is_old_copy(s) ? search_reopen_old_copy(s)
+                                 : search_reopen_draining(s);
 }
 
 /* A whole migration. True if all states have migrated. */
@@ -183,7 +166,7 @@ bool search_migrate(struct search *s, struct rows *rows, uint32_t from, uint32_t
   const bool had_spilled = s->has_spilled;
   if (try_next_store(s, range) || try_sorted(s, range))
     return true;
-  (void)spill(s, false);
+  (void)spill(s);
   const bool has_begun_to_spill = !had_spilled && s->has_spilled;
   return has_begun_to_spill && s->disk.error == 0 && !s->stop;
 }
@@ -199,7 +182,7 @@ bool worker_reclaim(struct worker *w) {
 }
 
 bool worker_relieve_queue(struct worker *w) {
-  return try_sorted(w->search, unsettled(w)) || spill(w->search, false);
+  return try_sorted(w->search, unsettled(w)) || spill(w->search);
 }
 
 static bool is_saved(const struct search *s) {
@@ -225,17 +208,13 @@ void search_follow_to_sorted(struct search *s) {
     s->migration.due = store_by_name("sorted");
 }
 
-/* A copy that has nearly filled the budget goes on until it is done or abandoned, because a
- * checkpoint of it would not load. Loading needs the reserve's memory too. */
+/* Loading a checkpoint has needed the reserve's memory. */
 static void advance(struct search *s) {
   struct search_migration_state *m = &s->migration;
   if (m->regains_reserve)
     search_hold_reserve(s);
   m->regains_reserve = false;
-  do
-    run_slice(s, &(struct open_range){.rows = NULL});
-  while (m->is_running && search_must_copy(s, m->to.kind) &&
-         budget_left(s->budget) < budget_limit(s->budget) / LOADING_PART);
+  run_slice(s, &(struct open_range){.rows = NULL});
 }
 
 /* A failed allocation may have caused another migration since this one became due. */

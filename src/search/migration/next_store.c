@@ -2,17 +2,12 @@
  * that.
  *
  * The fastest store comes first: `full`, then `tree`, which is also exact and usually takes a
- * sixth of the memory, and then `sorted` (to_sorted.c). A search that cannot use the last goes
- * on to the lossy stores if the user allows them, or else to `automaton`. If `tree` is
- * estimated to save it little, the first lossy store or a smaller exact one replaces that
- * (estimate.h).
- *
- * A cycle search migrates only to stores with which it could have started.
+ * sixth of the memory, and then `sorted` (to_sorted.c). A search that cannot use the last stays
+ * in `tree`, or takes `collapse` in its place if it needs numbered states.
  */
-#include "search/migration/estimate.h"
+#include "search/engine.h"
 #include "search/migration/migration.h"
-
-#include <string.h>
+#include "search/rules.h"
 
 enum {
   CHECK_SHARE =
@@ -21,36 +16,14 @@ enum {
   STATE_OVERHEAD = 16  /* the bytes that a state is assumed to take beside its vector */
 };
 
-/* A possible migration. In the table, earlier routes are preferred. */
-struct route {
-  const char *from, *to;
-  bool exact;
-};
-
-static const struct route routes[] = {
-    {"full", "tree", true},     {"full", "compact", false},  {"full", "collapse", true},
-    {"tree", "compact", false}, {"tree", "automaton", true}, {"compact", "bitline", false}};
-
-/* Whether the search can migrate to this kind. Forced migrations (--move-after) never copy. */
-static bool can_follow(const struct search *s, const struct store_kind *kind) {
-  return search_allows_store(s, kind) &&
-         (!search_must_copy(s, kind) || s->options->store.migrate_after == 0);
-}
-
-/* The target of the first permitted route from the current store, or NULL. */
-static const struct store_kind *usual_next(const struct search *s) {
-  const struct search_store_options *o = &s->options->store;
-  for (uint32_t i = 0; i < COUNT_OF(routes); i++) {
-    if (strcmp(routes[i].from, s->store_kind->name) != 0)
-      continue;
-    const struct store_kind *to = store_by_name(routes[i].to);
-    const bool is_allowed = o->allow_lossy
-                                ? !routes[i].exact || (!o->skips_tree && search_may_gain(s, to))
-                                : routes[i].exact;
-    if (is_allowed && can_follow(s, to))
-      return to;
-  }
-  return NULL;
+/* Whether the search could have started with this store. Cycle searches and parallel searches
+ * rule some out. */
+static bool allows_store(const struct search *s, const struct store_kind *kind) {
+  struct search_options options = *s->options;
+  if (!(s->worker->engine->needs & ENGINE_CYCLES) && !s->is_partition)
+    return true;
+  options.store = (struct search_store_options){.kind = kind};
+  return search_refusal(&options) == NULL;
 }
 
 const struct store_kind *search_next_store(const struct search *s) {
@@ -58,9 +31,10 @@ const struct store_kind *search_next_store(const struct search *s) {
     return NULL;
   if (search_may_sort(s))
     return search_next_towards_sorted(s);
-  if (!s->options->store.allow_lossy && s->result->n_migrations == 0)
-    return search_better_store(s, usual_next(s));
-  return usual_next(s);
+  if (s->store_kind != store_kinds[0])
+    return NULL;
+  const struct store_kind *tree = store_by_name("tree"), *collapse = store_by_name("collapse");
+  return allows_store(s, tree) ? tree : allows_store(s, collapse) ? collapse : NULL;
 }
 
 void search_schedule_check(struct search *s) {

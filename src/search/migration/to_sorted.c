@@ -254,7 +254,8 @@ static bool open_sorted(struct search *s) {
 
 void search_begin_sorting(struct search *s, const struct open_range *range,
                           const struct migration_target *partial) {
-  if (s->stop || !search_may_sort(s))
+  const bool has_all_states = partial == NULL || (partial->kind->has & STORE_GETS);
+  if (s->stop || !search_may_sort(s) || !has_all_states)
     return;
   search_release_reserve(s);
   s->result->seems_unbounded = seems_unbounded(s);

@@ -368,7 +368,7 @@ static void rebuilt_set_bits(struct store_work *work, uint64_t ref, uint64_t bit
 }
 
 static void rebuilt_usage(const struct store *s, struct store_usage *usage) {
-  *usage = (struct store_usage){.states = s->index.entries, .index = &s->index};
+  *usage = (struct store_usage){.states = s->index.entries};
   usage->index_bytes = index_reserved(&s->index);
   usage->vector_bytes = vectors_reserved(&s->full) + s->anchors.reserved;
   usage->reserved = usage->index_bytes + usage->vector_bytes + extra_reserved(&s->extra) +

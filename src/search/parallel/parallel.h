@@ -10,7 +10,7 @@
 
 #include "search/search.h"
 
-/* As search_run_once(), for options with parallel.partitions > 0. Only rank 0 gets a trail. */
+/* As search_run(), for options with parallel.partitions > 0. Only rank 0 gets a trail. */
 void parallel_run(const struct ts *, const struct search_options *, struct budget *,
                   struct search_result *);
 

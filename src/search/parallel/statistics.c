@@ -25,7 +25,6 @@ static void fill(struct partition *p, struct report *report) {
   const struct search_result *r = &p->result;
   search_report(&p->search);
   report->stats = r->stats;
-  report->stats.memory.store.index = NULL;
   report->disk = p->search.disk;
   report->disk.folder = NULL;
   report->seems_unbounded = r->seems_unbounded;
@@ -125,13 +124,18 @@ static void count_levels(const struct team *t, struct search_stats *f) {
     f->level.widest = MAX_OF(f->level.widest, width_of(t, i));
 }
 
-/* The weakest store of any partition stands for the whole: a lossy one replaces an exact one,
- * and among lossy ones, one of fixed size prevails. The stores can differ because each
- * partition migrates to a more compact one on its own. */
+static unsigned weakness(const struct store_kind *kind) {
+  if (kind->has & STORE_EXACT)
+    return store_defers(kind) ? 1 : 0;
+  return kind->sized ? 3 : 2;
+}
+
+/* The weakest store of any partition stands for the whole. The stores can differ because each
+ * partition migrates on its own. In a search that is resumed from a checkpoint of 2.0.0 or
+ * earlier, some may be lossy. */
 static void note_store(struct team *t, const struct report *report) {
   const struct store_kind *kind = report->store == 0 ? NULL : store_kinds[report->store - 1];
-  if (kind != NULL && !search_defers(&t->whole) &&
-      ((t->whole.store_kind->has & STORE_EXACT) || (!(kind->has & STORE_EXACT) && kind->sized)))
+  if (kind != NULL && weakness(kind) >= weakness(t->whole.store_kind))
     t->whole.store_kind = kind;
   if (report->next != 0)
     t->whole.migration.next = store_kinds[report->next - 1];
@@ -248,14 +252,11 @@ static void hand_over_widths(struct team *t) {
 
 void stats_finish(struct team *t) {
   struct search_result *result = t->whole.result;
-  const struct search_result *first = &t->partition[0]->result;
   stats_gather(t);
   merge_truncations(t);
   merge_statements(t);
   merge_samples(t);
   hand_over_widths(t);
-  result->n_estimates = first->n_estimates;
-  memcpy(result->estimate, first->estimate, sizeof result->estimate);
   for (uint32_t i = 0; i < t->transport.n_local; i++) {
     const struct search_result *own = &t->partition[i]->result;
     result->has_drained |= own->has_drained;

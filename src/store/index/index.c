@@ -321,16 +321,6 @@ static uint64_t next_size(const struct index *index) {
   return index->tight ? bytes / 6 * 7 : twice ? 2 * bytes : bytes / 4 * 5;
 }
 
-uint64_t index_bytes_for(const struct index *index, uint64_t entries) {
-  struct index then = *index;
-  while (then.grow_at < entries) {
-    const uint64_t homes = homes_in(next_size(&then));
-    then.narrow = then.narrow && !is_due_to_widen(&then);
-    place_set_homes(&then, homes);
-  }
-  return place_bytes(then.homes);
-}
-
 /* Grows the table to about this size, before `id` is added. If it fails, either nothing has
  * changed or entries were lost (index->lost). An index that has lost an entry grows no more. */
 static bool grow_to(struct index *index, uint64_t bytes, uint64_t id) {

@@ -29,10 +29,6 @@ void index_make_narrow(struct index *, struct index_widening);
 /* Bytes taken from the budget. */
 uint64_t index_reserved(const struct index *);
 
-/* The size that the table will have with this many entries, if memory allows every growth step.
- * It is never less than the current size. */
-uint64_t index_bytes_for(const struct index *, uint64_t entries);
-
 /* Adds an entry that index_find() did not find. False, with the entry not added, if memory ran
  * out. Once an entry has been lost while growing, it always fails. */
 bool index_insert(struct index *, uint64_t hash, uint64_t id);

@@ -39,8 +39,6 @@ def check_stores_that_may_miss(t):
     both = t.check(*table, status=3)["estimate"]["runs"]
     assert first["runs"] == both[:1], (first, both)
     assert both[0]["expected_wrong_matches"] > 1000 * both[1]["expected_wrong_matches"], both
-    # Nothing was lossy: once is enough.
-    assert t.check("--allow-lossy", "--runs", "5", "m.dve")["verdict"] == "verified"
     for words in [["--store", "full"], ["--order", "random"], ["--forget", "cache"]]:
         t.error("check", "--move-after", "3", *words, "m.dve", says="--move-after only has an effect")
     # What may be missed is told beside other doubts, and a table that is far too small, too.
@@ -217,8 +215,6 @@ def check_forgetting_refused(t):
             (["--reduce", "sleep:1,por:force", "--order", "dfs"], "expected :always, :alone, :chosen or :stubborn after por"),
             (["--reduce", "por:x"], "por:x: expected :always, :alone, :chosen or :stubborn after por"),
             (["--ltl", "[] <> x < 3", "--reduce", "por,edge-lean"], "skips transitions, so it could miss a cycle"),
-            (["--forget", "cache", "--allow-lossy"], "without --forget"),
-            (["--forget", "sweep-line", "--progress", "x", "--allow-lossy"], "without --forget"),
             (["--forget", "sweep-line", "--progress", "x", "--store", "compact"], "needs an exact store"),
             (["--forget", "sweep-line"], "needs a progress measure"),
             (["--forget", "cache", "--progress", "x"], "--progress only has an effect"), (["--progress", "x"], "--progress only has an effect"),

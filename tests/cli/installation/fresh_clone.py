@@ -64,7 +64,7 @@ def use_checkout(w: Walk) -> None:
     installed.check_languages(installed.User("checkout", w.clone / "build" / "cairn", w.clone / "models", w.folder / "home", w.expect))
     status, shown = w.run("make", "bench")
     w.expect("make bench", status == 0 and "generated ones are used" in shown and "**median**" in shown, shown)
-    for target in ("counts", "promela", "nets", "ranks", "estimates", "bench-stores", "bench-caching", "bench-sweep",
+    for target in ("counts", "promela", "nets", "ranks", "bench-stores", "bench-caching", "bench-sweep",
                    "bench-cycles", "bench-promela", "bench-events", "bench-plan", "bench-threads", "papers-full", "figures"):
         status, shown = w.run("make", target)
         w.expect(f"make {target} says where the models are", status != 0 and "make public-models" in shown and "Traceback" not in shown, shown)

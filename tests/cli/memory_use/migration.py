@@ -8,7 +8,7 @@ import sys
 
 from harness import MIXED, huge, large, main
 
-# 16 ** 5 states: 20 MiB in full, 3 MiB in tree, and almost nothing in automaton.
+# 16 ** 5 states: 20 MiB in full, and 3 MiB in tree.
 GRID = "".join(f"process P{i} {{ int n; state a; init a; trans a -> a {{ guard n < 15; effect n = n + 1; }}; }}\n"
                for i in range(5)) + "system async;\n"
 GRID_STATES = 16 ** 5
@@ -51,10 +51,9 @@ def check_tree_is_kept_while_it_fits(t):
 def check_a_smaller_store_follows_when_tree_runs_short(t):
     t.file("m.dve", GRID)
     t.check("m.dve", "--memory", t.room(4), "--store", "tree", status=3)
-    for order, last in ("bfs", "sorted"), ("dfs", "automaton"):
-        answer = t.check("m.dve", "--memory", t.room(4), "--order", order)
-        assert stores(answer) == ["tree", last], (order, answer)
-        assert (answer["states"]["stored"], answer["events"]) == (GRID_STATES, GRID_EVENTS), (order, answer)
+    answer = t.check("m.dve", "--memory", t.room(4))
+    assert stores(answer) == ["tree", "sorted"], answer
+    assert (answer["states"]["stored"], answer["events"]) == (GRID_STATES, GRID_EVENTS), answer
 
 
 @large
@@ -64,21 +63,12 @@ def check_errors_are_found_after_two_migrations(t):
     assert stores(answer) == ["tree", "sorted"] and len(answer["counterexample"]["steps"]) == 75, answer
 
 
-@huge
-def check_nested_search_migrates_twice(t):
-    t.file("m.dve", GRID)
-    search = ["m.dve", "--ltl", "<>[](P0.n > 3)", "--cycles", "ndfs"]
-    answer, roomy = t.check(*search, "--memory", t.room(5)), t.check(*search, "--store", "full")
-    assert stores(answer) == ["tree", "automaton"], answer
-    assert answer["states"]["stored"] == roomy["states"]["stored"], (answer, roomy)
-
-
 @large
-def check_a_copy_that_does_not_fit_loses_nothing(t):
+def check_a_search_that_cannot_sort_gets_as_far_as_tree(t):
     t.file("m.dve", MIXED)
     answer, in_tree = (t.check("m.dve", "--memory", t.room(14), "--disk", "0", "--reduce", "edge-lean",
                                "--store", store, status=3) for store in ["auto", "tree"])
-    assert stores(answer) == ["tree"] and "store automaton" in answer["reason"], answer
+    assert stores(answer) == ["tree"], answer
     assert answer["states"]["stored"] > 0.9 * in_tree["states"]["stored"], (answer, in_tree)
 
 

@@ -203,21 +203,14 @@ def check_comback_gives_the_memory_of_its_cache_to_the_tree(t):
 
 @large
 def check_a_want_of_memory_comes_with_advice(t):
-    """Whatever the store in use: what each exact store would take for the states found, and advice that gets further."""
+    """Whatever the store in use: the advice gets further."""
     t.file("m.dve", ENDLESS)
     for words in [["--store", "full"], ["--store", "tree", "--reduce", "edge-lean"], ["--store", "collapse"],
                   ["--store", "compact"], ["--forget", "cache"], ["--order", "dfs", "--store", "full"],
                   ["--ltl", "[]<>P0.n<250", "--store", "full"], ["--store", "auto", "--reduce", "edge-lean"]]:
         done = t.run("check", "--memory", t.room(4), "--disk", "0", *words, "--json", "a.json", "m.dve", status=3)
         answer = json.loads((t.folder / "a.json").read_text())
-        estimates = {e["store"]: e for e in answer["store_estimates"]}
-        assert set(estimates) >= {"full", "tree", "collapse", "automaton", "comback"}, (words, estimates)
-        assert all(e["least"] <= e["bytes_per_state"] <= e["most"] and 512 <= e["states"] <= answer["states"]["reached"]
-                   and (e["least"] == e["most"]) == (e["states"] == answer["states"]["reached"])
-                   for e in estimates.values()), (words, estimates)
         found = answer["states"]["reached"]
-        assert all(e["bytes"] == int(e["bytes_per_state"] * found) or abs(e["bytes"] / e["bytes_per_state"] / found - 1) < 0.001
-                   for e in estimates.values()), (words, estimates, found)
         advice = done.stdout[done.stdout.index("advice  "):]
         advice = re.sub(r"lower the model's bound on P\d\.n .*\n +or ", "", advice, count=1)
         if "--forget" in words:

@@ -36,7 +36,7 @@ def check_stores(t):
     for store in ["full", "tree", "collapse", "sorted"]:
         assert search(t, model, "--store", store)["states"]["stored"] == 12 ** 4
     assert search(t, model, "--store", "bitline,1M", status=3)["states"]["stored"] > 12 ** 4 * 0.99
-    assert len(search(t, model, "--move-after", "8000", "--allow-lossy", status=3)["moves"]) == 2
+    assert search(t, model, "--store", "compact", status=3)["states"]["stored"] == 12 ** 4
     assert search(t, model, "--move-after", "4000")["store_in_use"] == "sorted"
     assert search(t, model, "--max-states", "9000", status=3, threads="2")["states"]["stored"] == 9000
 

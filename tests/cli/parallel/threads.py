@@ -336,8 +336,6 @@ def check_swarm_without_error(t):
             assert [(r["seed"], r["complete"]) for r in answer["estimate"]["runs"]] == [(7 + i, True) for i in range(5)]
     words = ["m.dve", "--runs", "8", "--threads", "8", "--memory", "128M"]
     assert t.check(*words, "--store", "bitstate,32M", status=3)["estimate"]["runs_at_once"] < 4
-    assert t.check(*words, "--allow-lossy")["guarantee"] == "exact"
-    assert t.check(*words, "--allow-lossy", "--move-after", "100", status=3)["states"]["stored"] == 1001
 
 
 def check_swarm_stops_at_the_first_error(t):

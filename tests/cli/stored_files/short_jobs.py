@@ -38,12 +38,12 @@ def chain(t, model, words, seconds, moves):
     return [*answers, job(t, *resume)]
 
 
-def expect_chain(t, model, words, seconds, stores, first=0):
-    """Jobs stop within each migration from the first on, and the last one ends as a single job does."""
+def expect_chain(t, model, words, seconds, stores):
+    """Jobs stop within each migration, and the last one ends as a single job does."""
     whole = job(t, model, *words, "--checkpoint", "whole")
     assert [move["to"] for move in whole["moves"]] == stores, (words, whole["moves"])
     answers = chain(t, model, words, seconds, len(stores))
-    for move in answers[-1]["moves"][first:]:
+    for move in answers[-1]["moves"]:
         stops = [answer for answer in answers if answer["states"]["stored"] == move["states"]]
         assert len(stops) >= 2 or any("on their way" in stop["reason"] for stop in stops), (words, move)
     for key in SAME:
@@ -69,8 +69,7 @@ def check_jobs_get_through_every_drain(t):
                           ("--claim none --order dfs", ["tree"]),
                           ("--claim none --reduce por:always", ["tree", "sorted"]),
                           ("--claim none --reduce por:always --threads 2", ["tree", "sorted"]),
-                          (f"--claim none --allow-lossy --memory {t.room(3)}", ["tree", "compact", "bitline"]),
-                          (f"--claim moves --cycles ndfs --allow-lossy --memory {t.room(8)}", ["tree", "compact"]),
+                          ("--claim moves --cycles ndfs", ["tree"]),
                           ("--claim moves --cycles scc --fairness weak", ["tree"]),
                           ("--claim moves --cycles owcty", ["tree", "sorted"]),
                           ("--claim moves --cycles owcty --threads 2", ["collapse"])]:
@@ -83,25 +82,6 @@ def check_a_trail_leads_through_interrupted_migrations(t):
         words = f"--claim none --threads {threads} --keep-going --invariant wheel[0]+wheel[1]+wheel[2]+wheel[3]<12"
         answer = expect_forced(t, words, ["tree", "sorted"])
         t.run("trail", "m.pml", answer["trail"])
-
-
-@large
-def check_a_job_that_resumes_just_before_a_migration_keeps_the_estimates(t):
-    words = [t.file("m.dve", GRID.replace("SIDE", "15")), "--ltl", "<>[](P0.n > 3)", "--cycles", "ndfs",
-             "--memory", t.room(5)]
-    whole = job(t, *words, "--checkpoint", "whole", "--max-states", "200000")
-    near = whole["moves"][0]["states"] - 100
-    assert not job(t, *words, "--checkpoint", "saved", "--max-states", str(near))["moves"]
-    resumed = job(t, *words, "--checkpoint", "saved", "--resume", "saved", "--max-states", "200000")
-    assert [move["to"] for move in resumed["moves"]] == [move["to"] for move in whole["moves"]] == ["tree"]
-    assert resumed["store_estimates"] == whole["store_estimates"] != [], resumed["store_estimates"]
-
-
-@huge
-def check_jobs_get_through_a_copy(t):
-    t.file("m.dve", GRID.replace("SIDE", "15"))
-    for mib, words in (4, ["--order", "dfs"]), (5, ["--ltl", "<>[](P0.n > 3)", "--cycles", "ndfs"]):
-        expect_chain(t, "m.dve", [*words, "--memory", t.room(mib)], 0.4, ["tree", "automaton"], first=1)
 
 
 @large
@@ -126,7 +106,7 @@ ltl moves { [] <> (a[0] < 3) }
 """
 METHODS = [["--order " + order for order in ("bfs", "dfs", "bbfs:20", "alt:2,3", "best:a[0]", "random")] + [""],
            ["--store " + store for store in ("full", "tree", "collapse", "automaton", "comback", "sorted", "compact",
-                                             "bitstate:3,1M")] + ["--allow-lossy", ""],
+                                             "bitstate:3,1M")] + [""],
            ["--reduce " + name for name in ("auto", "chain", "merge,dead", "symmetry", "edge-lean", "tnf", "sleep:2",
                                             "por:always", "por,edge-lean")] + [""],
            ["--forget " + name for name in ("cache", "cache,size=5000", "in-degree", "pseudo-root",

@@ -232,11 +232,9 @@ def check_places_in_formulas(t):
 
 def check_options_that_no_search_heeds(t):
     t.file("m.pml", COUNTS)
-    lossy = "keeps data with each state, and the stores that --allow-lossy permits have no room for it"
-    for words, says in [(["--allow-lossy", "--cycles", "scc"], lossy), (["--allow-lossy", "--fairness", "weak"], lossy),
-                        (["--no-parents"], "only has an effect with ")]:
-        t.error("check", "--claim", "again", "--property", "acceptance", *words, "m.pml", says=says)
-        t.run("check", *words, "m.pml", status=1)  # that of the properties of states does
+    t.error("check", "--claim", "again", "--property", "acceptance", "--no-parents", "m.pml",
+            says="only has an effect with ")
+    t.run("check", "--no-parents", "m.pml", status=1)  # that of the properties of states does
     for words in [["--claim", "none"], ["--property", "safety"]]:
         t.error("check", *words, "--cycles", "scc", "m.pml", says="only has an effect on a liveness property")
         assert "note: --fairness has no effect" in t.run("check", *words, "--fairness", "weak", "m.pml").stderr
@@ -422,10 +420,10 @@ def check_colours_move_with_the_states(t):
                     "k -> d {}, d -> d { guard x < 100; effect x = x + 1; }, d -> a { guard x == 100; effect x = 0; }, "
                     "k -> e {}, e -> e { guard y < 100; effect y = y + 1; }; }\nsystem async;\n")
     for after in [60, 75, 90]:
-        for words in [["--cycles", "ndfs"], ["--cycles", "ndfs", "--allow-lossy"], ["--cycles", "scc"]]:
+        for words in [["--cycles", "ndfs"], ["--cycles", "scc"]]:
             answer = t.check("--property", "acceptance", "--move-after", str(after), *words, "m.dve", status=1)
             stores = [move["to"] for move in answer["moves"]]
-            assert stores == ["tree", "compact"] if "--allow-lossy" in words else len(stores) <= 1, (words, stores)
+            assert len(stores) <= 1, (words, stores)
 
 
 def check_every_claim_is_answered(t):
