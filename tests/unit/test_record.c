@@ -141,9 +141,8 @@ static void test_every_counter_is_saved(void **state) {
     cost_model_serialize(&all.worth, sink);
   }
   assert_true(sink_commit(w->sink));
-  assert_true(all.figures.level.width == NULL && all.figures.memory.store.index == NULL);
+  assert_true(all.figures.level.width == NULL);
   all.figures.level.width = &all.figures.stored;
-  all.figures.memory.store.index = (const void *)&all;
   assert_no_word_is_zero(&all, sizeof all);
 }
 
