@@ -296,8 +296,8 @@ def reduction_complaints(a):
         yield "%d of %d states visited by the second search" % (a["nested"], a["states"]["stored"])
 
 
-CHECKS = (claim_complaints, reduction_complaints, verdict_complaints, query_complaints, estimate_complaints, state_complaints, forgetting_complaints,
-          parallel_complaints,
+CHECKS = (claim_complaints, reduction_complaints, verdict_complaints, query_complaints, estimate_complaints,
+          state_complaints, forgetting_complaints, parallel_complaints,
           level_complaints, memory_complaints, move_complaints, error_complaints)
 
 

@@ -91,11 +91,10 @@ struct store_config {
   uint32_t hash_bits; /* for tests: only that many low bits of each hash are used; 0: all */
   uint32_t parameter; /* between the kind's min_parameter and max_parameter; 0: default */
   uint64_t size;      /* bytes of a fixed-size table; 0: the kind chooses */
-  uint32_t
-      kept_bits;   /* only this many high bits of each hash are known, the rest are 0; 0: all */
-  uint64_t states; /* the number of states about to migrate into it; 0: unknown */
-  uint64_t
-      available; /* bytes that it can expect to get, for these and later states; 0: unknown */
+  uint64_t states;    /* the number of states about to migrate into it; 0: unknown */
+  /* For a lossy store that a checkpoint of 2.0.0 or earlier has migrated to; otherwise 0. */
+  uint32_t kept_bits; /* only this many high bits of each hash are known, and the rest are 0 */
+  uint64_t available; /* bytes that it can expect to get, for these and later states */
   /* Some states of the model, for kinds that adapt their layout to it, or NULL. Only open()
    * reads them. */
   const struct ts_batch *sample;

@@ -104,7 +104,8 @@ CASES = [
     (["--order", "best:x"], SAFETY + LESS, MODELS),
     *((words + TSO, [], {**MODELS, "pml": SHARING}) for words in [[], *WEAK, ["--full-buffer", "stop"], ["--find-fences"]]),
 ]
-SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --move-after --runs --threads --mpi --max-errors --all-trails --keep-going --memory --time --checkpoint --resume
+SEARCHES = """--plan --plan-after --junit --order --action-order --store --forget --max-visits --move-after --runs
+    --threads --mpi --max-errors --all-trails --keep-going --memory --time --checkpoint --resume
 --max-states --max-depth --trail --json --force --no-parents --seed --quiet --stats --diagnostics --color --help --progress --self-check
 --no-abstraction --details --no-audit --disk --disk-folder
 --profile --vary --vary-all --fail-vacuous --shortcuts --expect --fail-fast""".split()

@@ -3,9 +3,9 @@
  *
  * A migration starts when memory is nearly exhausted (trigger.c), or when an allocation for the
  * store, the stack or the parent links fails. Its target is chosen in next_store.c. The states
- * get there by draining the old store (drain.c), or by handing
- * everything to the store `sorted` (to_sorted.c). If none of that is possible, the queue may
- * still spill to disk. The rows for a migration are allocated when the search begins.
+ * get there by draining the old store (drain.c), or by handing everything to the store `sorted`
+ * (to_sorted.c). If neither is possible, the queue may still spill to disk. The rows for a
+ * migration are allocated when the search begins.
  *
  * A migration takes several times as long as a checkpoint. So a search that writes checkpoints
  * begins one only where it can be saved, and can be saved between any two of its slices. One

@@ -119,7 +119,8 @@ def check_messages(t):
     models(t)
     compare(t, "check", "long.pml", status=2, same=False)
     compare(t, "check", "bad.pml", status=2)
-    compare(t, "check", "peterson.dve", "--move-after", "9", "--store", "tree", "--no-parents", "--trail", "x.trail", status=2)
+    compare(t, "check", "peterson.dve", "--move-after", "9", "--store", "tree", "--no-parents",
+            "--trail", "x.trail", status=2)
     compare(t, "graph", "telephone.pml", "--max-states", "5", status=3)
 
 
