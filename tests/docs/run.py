@@ -163,6 +163,10 @@ def check_block(checked, page, number, lines, on_terminal):
             check_target(checked, where, line)
 
 
+# By page: the options of earlier releases that it names for an upgrade.
+REMOVED_OPTIONS = {"CHANGELOG.md": {"--allow-lossy"}, "tests/compat/README.md": {"--allow-lossy"}}
+
+
 def check_words(checked, page, text):
     """Of what is named in the text: commands with options, targets, files."""
     for i, line in enumerate(text.split("\n"), 1):
@@ -171,7 +175,7 @@ def check_words(checked, page, text):
             if span.startswith("cairn "):
                 known(checked, where, span)
             option = re.match(r"(--[a-z][a-z-]*)(?![\w-])", span)
-            if option and option.group(1) not in checked.any_option:
+            if option and option.group(1) not in checked.any_option | REMOVED_OPTIONS.get(str(page), set()):
                 checked.fail(where, span, f"there is no option {option.group(1)}")
             check_target(checked, where, span)
             path = re.match(r"((?:src|tests|tools|docs|bench|models|scripts|include)/[\w./-]+\.[a-z0-9]+)(?:\s|$)", span)
