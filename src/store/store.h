@@ -38,7 +38,7 @@ enum store_has {
   STORE_SAVES = 512,        /* can be saved in a checkpoint and loaded */
   STORE_REBUILDS = 1024,    /* reconstructs most states by firing their events again */
   STORE_PATCHES = 2048,     /* is faster for long rows that have parents */
-  STORE_LISTS = 4096,       /* can list its refs; states with close refs are similar */
+  STORE_LISTS = 4096,       /* can list its refs */
   STORE_IN_TREE = 8192,     /* creates the nodes of the search tree: search/nodes/rebuilt.h */
   STORE_PAIRS = 16384,      /* uses store_config.halves */
   STORE_ENCODES = 32768,    /* uses store_config.codec */
@@ -91,11 +91,10 @@ struct store_config {
   uint32_t hash_bits; /* for tests: only that many low bits of each hash are used; 0: all */
   uint32_t parameter; /* between the kind's min_parameter and max_parameter; 0: default */
   uint64_t size;      /* bytes of a fixed-size table; 0: the kind chooses */
-  uint32_t
-      kept_bits;   /* only this many high bits of each hash are known, the rest are 0; 0: all */
-  uint64_t states; /* the number of states about to migrate into it; 0: unknown */
-  uint64_t
-      available; /* bytes that it can expect to get, for these and later states; 0: unknown */
+  uint64_t states;    /* the number of states about to migrate into it; 0: unknown */
+  /* For a lossy store that a checkpoint of 2.0.0 or earlier has migrated to; otherwise 0. */
+  uint32_t kept_bits; /* only this many high bits of each hash are known, and the rest are 0 */
+  uint64_t available; /* bytes that it can expect to get, for these and later states */
   /* Some states of the model, for kinds that adapt their layout to it, or NULL. Only open()
    * reads them. */
   const struct ts_batch *sample;
@@ -127,9 +126,7 @@ struct store_usage {
   uint64_t bytes;
   uint64_t reserved; /* exactly what was taken from the budget, workers included */
   uint64_t index_bytes, vector_bytes;
-  uint64_t link_bytes; /* STORE_DEFERS: what the parent links take besides */
-  const struct index
-      *index;             /* its hash index, or NULL; index_bytes_for() predicts its growth */
+  uint64_t link_bytes;    /* STORE_DEFERS: what the parent links take besides */
   double omissions;       /* expected number of omitted states for a uniform hash; 0 if exact */
   double omission_chance; /* probability that a new state would now be reported as old */
   uint32_t kept_bits;     /* hash compaction: bits kept of each hash; otherwise 0 */

@@ -80,7 +80,7 @@ static bool show_progress(void *context, const struct search_stats *stats) {
 static void announce_error(void *context, const struct ts_shape *shape, uint32_t n_events) {
   struct job *job = context;
   const struct options *o = job->plan->o;
-  if (job->plan->config->output.is_quiet || o->is_for_spin || job->plan->queries.n > 0 ||
+  if (!job->plan->config->output.shows_progress || job->plan->queries.n > 0 ||
       job->tasks.active->is_announced || job->plan->tests_guesses ||
       job->plan->config->model.merges_values)
     return;
@@ -130,7 +130,7 @@ static struct disk disk_of(const struct plan *plan, const struct search_options 
       limits->disk_folder != NULL ? limits->disk_folder : disk_default_folder();
   const uint64_t memory =
       plan->cluster != NULL ? plan->cluster->memory : budget_limit(plan->loaded->budget);
-  if (plan->o->is_for_spin || (limits->names_disk && limits->disk == 0))
+  if (limits->forbids_disk)
     return (struct disk){0};
   if (system_is_in_memory(folder))
     return (struct disk){.is_in_memory = true};
@@ -155,10 +155,6 @@ static void note_sorted(void *context, const struct search_options *search, uint
     fprintf(o->messages, ", and files in %s", clean_name(disk.folder).at);
   fputc('\n', o->messages);
   fflush(o->messages);
-}
-
-static bool may_be_lossy(const struct job *job, const struct job_task *task) {
-  return job->plan->search.store.allow_lossy && !task->effort.is_lossless;
 }
 
 /* True for a search for cycles that cannot use the disk, if the options leave Cairn the choice
@@ -186,10 +182,9 @@ void job_connect(struct job *job, struct attempt *a) {
   if (a->role == ATTEMPT_NESTED)
     return;
   search->disk = disk_of(job->plan, search);
-  search->store.may_sort = a->stage == PLAN_MAIN && !a->only_proves &&
-                           !job->plan->o->is_for_spin &&
-                           !may_be_lossy(job, tasks_of(&job->tasks, a));
-  search->store.has_disk_fallback = has_disk_fallback(job->plan, search);
+  search->store.may_sort =
+      a->stage == PLAN_MAIN && !a->only_proves && job->plan->config->methods.may_sort;
+  a->has_disk_fallback = has_disk_fallback(job->plan, search);
   search->sorted = note_sorted;
 }
 
@@ -200,19 +195,10 @@ static struct profile *profile_of(const struct plan *plan, const struct job_requ
   const bool has_own = plan->threads.n > 1 && a->role == ATTEMPT_NESTED &&
                        a->stage == PLAN_PROBE && request->siblings == SEARCH_AS_FIRED;
   struct profile **profile = has_own ? &a->descent.profile : &a->variant->profile;
-  if (*profile == NULL && !plan->o->is_for_spin)
+  if (*profile == NULL && plan->config->output.samples_profile)
     *profile = profile_open(a->variant->loaded->ts->shape, plan->loaded->budget,
                             plan->config->output.has_profile);
   return *profile;
-}
-
-/* One thread, or all ranks, may still fit an exact store, so only that retry may become lossy.
- */
-bool job_allows_lossy(const struct job *job, const struct job_request *request) {
-  const bool may_retry =
-      job_may_use_one_thread(job, request) || job_has_more_ranks(job, request);
-  return may_be_lossy(job, &job->tasks.at[request->task]) &&
-         (!may_retry || checkpoint_is_pending(job->checkpoint));
 }
 
 uint64_t job_patience(const struct job *job, const struct job_request *request) {
@@ -289,7 +275,6 @@ static void choose_methods(struct job *job, const struct job_request *request,
   job_connect(job, a);
   search->earlier_cost = job->costs.cost;
   search->parallel.control = job->threads;
-  search->store.allow_lossy = job_allows_lossy(job, request);
   search->parallel.patience = job_patience(job, request);
   if (search->parallel.ranks != NULL && a->variant->loaded->ts->memory != NULL)
     a->variant->loaded->ts->memory->seeks_addresses = true;
@@ -374,8 +359,7 @@ struct attempt *job_begin(struct job *job, const struct job_request *request,
                           const struct variant_key *key) {
   assert(request->task < job->plan->n_tasks);
   assert(!request->is_short || request->stage == PLAN_PROBE);
-  struct variant *variant =
-      variants_take(&job->variants, *key, job->plan->methods.pilot.observed);
+  struct variant *variant = variants_take(&job->variants, *key);
   return variant != NULL ? begin(job, request, variant)
                          : job_fail(job, request, job->variants.status, job->variants.why);
 }

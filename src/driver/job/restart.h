@@ -14,7 +14,6 @@ enum restart {
   RESTART_ONE_RANK,       /* embedded C has made the states valid in one rank only */
   RESTART_EXACT,          /* a search that admitted more runs may have found a spurious error */
   RESTART_PROCESS_SLOTS,  /* more processes are alive than the state has slots for */
-  RESTART_PILOT,          /* the pilot has run, or its observations were refuted (pilot.h) */
   RESTART_UNMERGED,       /* statement merging may have hidden a state or a cycle */
   RESTART_UNCOVERED,      /* skipped states may have matched more of a specification */
   RESTART_WIDER_COUNTERS, /* a place of a net overflowed its counter (widen.h) */
@@ -23,7 +22,6 @@ enum restart {
   RESTART_MORE_MEMORY,   /* memory ran out while the rest of the job held some */
   RESTART_FULL_STORE,    /* the shared parts of deleted states filled the store `auto` */
   RESTART_WITHOUT_TREE,  /* the store `auto` may get further if it does not go through `tree` */
-  RESTART_LOSSLESS,      /* it may get further on the disk than in a lossy store */
   RESTART_ONE_THREAD,    /* automatic threads ran out of memory */
   RESTART_UNREDUCED,     /* the reduced variant itself has taken memory that was needed */
   RESTART_ALL_RANKS,     /* some of the ranks ran out of memory */
@@ -44,8 +42,8 @@ void restart_without_reductions(struct job *);
  * finished task needs. */
 void restart_clear_memory(struct job *);
 
-/* Why the finished attempt must be repeated. `is_valid` is the result of widen_search(), which
- * passes on that of attempt_search(). Changes no setting. */
+/* Why the finished attempt must be repeated. `is_valid` is the result of attempt_search().
+ * Changes no setting. */
 enum restart restart_reason(const struct job *, const struct job_request *,
                             const struct attempt *, bool is_valid);
 

@@ -39,8 +39,6 @@ def check_stores_that_may_miss(t):
     both = t.check(*table, status=3)["estimate"]["runs"]
     assert first["runs"] == both[:1], (first, both)
     assert both[0]["expected_wrong_matches"] > 1000 * both[1]["expected_wrong_matches"], both
-    # Nothing was lossy: once is enough.
-    assert t.check("--allow-lossy", "--runs", "5", "m.dve")["verdict"] == "verified"
     for words in [["--store", "full"], ["--order", "random"], ["--forget", "cache"]]:
         t.error("check", "--move-after", "3", *words, "m.dve", says="--move-after only has an effect")
     # What may be missed is told beside other doubts, and a table that is far too small, too.
@@ -190,7 +188,7 @@ def check_forgetting_refused(t):
             (["--forget", "cache:fog"], "a strategy is a list"),
             (["--forget", "cache:near+far"], "only one of"), (["--forget", "cache:near+entry+in-degree"], "do not fit together"),
             (["--forget", "pseudo-root", "--ltl", "[] x < 9"], "cannot be computed for this model"), (["--forget", "pseudo-root:3"], "takes no strategy"),
-            (["--forget", "pseudo-root:pilots"], "only pilot or pilot=N may follow"), (["--forget", "pseudo-root:pilot=0"], "a number of states"),
+            (["--forget", "pseudo-root:pilot"], "takes no strategy"),
             (["--forget", "pseudo-root,size=x"], "number of states"), (["--forget", "pseudo-root,5"], "size=N"),
             (["--forget", "in-degree:4"], "a number from 8 to 36"), (["--forget", "in-degree:age"], "a number from 8 to 36"),
             (["--forget", "in-degree,size=5"], "takes no size"), (["--forget", "in-degree:12+"], "a number from 8 to 36"),
@@ -217,8 +215,6 @@ def check_forgetting_refused(t):
             (["--reduce", "sleep:1,por:force", "--order", "dfs"], "expected :always, :alone, :chosen or :stubborn after por"),
             (["--reduce", "por:x"], "por:x: expected :always, :alone, :chosen or :stubborn after por"),
             (["--ltl", "[] <> x < 3", "--reduce", "por,edge-lean"], "skips transitions, so it could miss a cycle"),
-            (["--forget", "cache", "--allow-lossy"], "without --forget"),
-            (["--forget", "sweep-line", "--progress", "x", "--allow-lossy"], "without --forget"),
             (["--forget", "sweep-line", "--progress", "x", "--store", "compact"], "needs an exact store"),
             (["--forget", "sweep-line"], "needs a progress measure"),
             (["--forget", "cache", "--progress", "x"], "--progress only has an effect"), (["--progress", "x"], "--progress only has an effect"),

@@ -1,4 +1,4 @@
-/* conditions.c - finds the conditions that are never true. See vacuity.h.
+/* conditions.c - finds the conditions that are never true. See examine.h.
  *
  * The searches for the properties cannot tell: a claim follows only some runs, and reductions
  * preserve only what it observes. So this searches a variant of the model whose claim i is
@@ -12,7 +12,7 @@
  * The fairness premises of a formula are a further condition, whose claim has pairs. It is met
  * by a cycle, so it gets searches of its own, after the others.
  */
-#include "driver/vacuity/vacuity.h"
+#include "driver/examine/examine.h"
 
 #include "driver/job/sets.h"
 #include "driver/methods/reductions.h"
@@ -145,7 +145,7 @@ static bool load(struct tests *t, unsigned reductions, bool wants_control) {
       .layout_size = MAX_OF(sets->saved.layout_size, sets->tasks->settings->layout_size),
       .conditions = t->client->listing};
   unload(t);
-  t->variant = variants_take(sets->tasks->variants, key, NULL);
+  t->variant = variants_take(sets->tasks->variants, key);
   t->out->lacks_memory |= t->variant == NULL && !stop_is_due(sets->stop);
   return t->variant != NULL;
 }

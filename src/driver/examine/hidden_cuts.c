@@ -1,11 +1,11 @@
-/* hidden_cuts.c - finds the notes that a reduced proof has missed. See vacuity.h.
+/* hidden_cuts.c - finds the notes that a reduced proof has missed. See examine.h.
  *
  * Slicing drops the variables that no condition reads, and neither symmetry reduction nor the
  * symbolic engine yields cuts (src/ir/PROOFS.md). The plain first search does, but it is
  * breadth-first, and a value tends to wrap late. So a short depth-first one follows the proof.
  * It gets about a hundredth of the job's time, and more only while a counter keeps running.
  */
-#include "driver/vacuity/vacuity.h"
+#include "driver/examine/examine.h"
 
 #include "base/bits.h"
 #include "search/frontier/frontier.h"
@@ -112,7 +112,7 @@ static void search(const struct job_sets *sets, struct variant *plain) {
   a->search.visitor = f;
   a->search.pause = (struct search_pause_options){
       .call = is_affordable, .context = f, .ticks = attempt_ticks(MAX_OF(cost, COUNTER_COST))};
-  attempt_search(a, true);
+  attempt_search(a);
 }
 
 void hidden_cuts_search(const struct job_sets *sets) {
@@ -121,7 +121,7 @@ void hidden_cuts_search(const struct job_sets *sets) {
     return;
   const struct variant_key key = {
       .layout_size = MAX_OF(sets->saved.layout_size, tasks->settings->layout_size)};
-  struct variant *const plain = variants_take(tasks->variants, key, NULL);
+  struct variant *const plain = variants_take(tasks->variants, key);
   if (plain == NULL)
     return;
   jmp_buf out_of_memory;
