@@ -99,17 +99,16 @@ struct cairn_variable {
 
 /* A variable that is a member of a structure: CAIRN_VARIABLE(struct state, head). */
 #define CAIRN_VARIABLE(type, member)                                                           \
-  {                                                                                            \
-    .name = #member, .offset = offsetof(type, member), .bytes = sizeof(((type *)0)->member),   \
-    .is_signed = (__typeof__(((type *)0)->member))-1 < 1                                       \
-  }
+  {.name = #member,                                                                            \
+   .offset = offsetof(type, member),                                                           \
+   .bytes = sizeof(((type *)0)->member),                                                       \
+   .is_signed = (__typeof__(((type *)0)->member))-1 < 1}
 #define CAIRN_ARRAY(type, member)                                                              \
-  {                                                                                            \
-    .name = #member, .offset = offsetof(type, member),                                         \
-    .bytes = sizeof(((type *)0)->member[0]),                                                   \
-    .n = sizeof(((type *)0)->member) / sizeof(((type *)0)->member[0]),                         \
-    .is_signed = (__typeof__(((type *)0)->member[0]))-1 < 1                                    \
-  }
+  {.name = #member,                                                                            \
+   .offset = offsetof(type, member),                                                           \
+   .bytes = sizeof(((type *)0)->member[0]),                                                    \
+   .n = sizeof(((type *)0)->member) / sizeof(((type *)0)->member[0]),                          \
+   .is_signed = (__typeof__(((type *)0)->member[0]))-1 < 1}
 
 /* A kind of step. */
 struct cairn_action {

@@ -10,6 +10,7 @@
 #include "base/exit_status.h"
 #include "base/phase.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -179,7 +180,7 @@ void *arena_alloc(struct arena *arena, size_t bytes) {
 
 void *arena_array(struct arena *arena, size_t count, size_t size) {
   size_t bytes = 0;
-  if (__builtin_mul_overflow(count, size, &bytes))
+  if (ckd_mul(&bytes, count, size))
     arena_fail(arena);
   return arena_alloc(arena, bytes);
 }

@@ -15,7 +15,7 @@ struct capture {
 };
 
 /* False if memory has run out. */
-bool capture_open(struct capture *);
+[[nodiscard]] bool capture_open(struct capture *);
 /* Closes the stream. Returns the text, which the caller frees, or NULL if any of it was lost.
  */
 char *capture_close(struct capture *);

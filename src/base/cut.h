@@ -22,7 +22,7 @@ struct scc_cut {
 
 /* Splits a part into its components, each of which gets a new, higher id. False if memory ran
  * out; the parts are then invalid. */
-bool cut_into_sccs(struct scc_cut *, uint64_t id);
+[[nodiscard]] bool cut_into_sccs(struct scc_cut *, uint64_t id);
 
 #define CUT_NONE UINT32_MAX
 

@@ -120,9 +120,9 @@ static bool is_alike(const char *a, const char *b) {
 static bool is_repeated(const struct diag *diag, const struct message *new) {
   for (const struct message *m = diag->first; m != NULL; m = m->next)
     if (m->severity == new->severity && m->span.source == new->span.source &&
-        m->span.begin == new->span.begin &&
-        m->span.end == new->span.end &&is_alike(m->text, new->text))
-      return new->span.source != NULL &&new->span.end > 0 && new->severity != DIAG_NOTE;
+        m->span.begin == new->span.begin && m->span.end == new->span.end &&
+        is_alike(m->text, new->text))
+      return new->span.source != NULL && new->span.end > 0 && new->severity != DIAG_NOTE;
   return false;
 }
 

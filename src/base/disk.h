@@ -51,7 +51,7 @@ struct disk_file {
 };
 
 /* False after an error, or at the limit. The data are then unchanged. */
-bool disk_append(struct disk_file *, const void *, size_t bytes);
+[[nodiscard]] bool disk_append(struct disk_file *, const void *, size_t bytes);
 /* After an error or a wrong checksum, the bytes are zero and the disk has lost data. */
 void disk_read(const struct disk_file *, uint64_t offset, void *, size_t bytes);
 /* The data before this offset will not be read again. */

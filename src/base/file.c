@@ -71,9 +71,7 @@ bool file_make_folder(struct text *path) {
 }
 
 /* Goes on after a failure, so that as much as possible is removed. */
-static int remove_entry(const char *path, const struct stat *info, int kind,
-                        struct FTW *where) {
-  (void)info, (void)kind, (void)where;
+static int remove_entry(const char *path, const struct stat *, int, struct FTW *) {
   remove(path);
   return 0;
 }

@@ -6,7 +6,7 @@
 
 /* Writes all bytes. False with errno set if the disk is full, a limit on file
  * sizes is reached (no signal is raised then), or anything else goes wrong. */
-bool file_write(int fd, const void *bytes, size_t n);
+[[nodiscard]] bool file_write(int fd, const void *bytes, size_t n);
 
 /* Reads n bytes, or fewer at the end of the file. Returns their number, or -1 with errno set.
  */
@@ -14,11 +14,11 @@ int64_t file_read_bytes(int fd, void *to, size_t n);
 
 /* Appends the file to the text. False if it cannot be read, is longer than `max_bytes`, or
  * memory runs out. */
-bool file_read(int fd, size_t max_bytes, struct text *out);
+[[nodiscard]] bool file_read(int fd, size_t max_bytes, struct text *out);
 
 /* Creates a private temporary directory under $TMPDIR or /tmp, and appends its path to *path.
  * False, with errno set, if that fails. */
-bool file_make_folder(struct text *path);
+[[nodiscard]] bool file_make_folder(struct text *path);
 
 /* Removes such a directory and its contents, without following symbolic links. */
 void file_remove_folder(const char *path);

@@ -125,8 +125,7 @@ void guard_fail_division(void) {
   raise(SIGFPE);
 }
 
-int32_t guard_tick(void *unused) {
-  (void)unused;
+int32_t guard_tick(void *) {
   clock_spend(CLOCK_TICK_NANOSECONDS);
   return guard_must_stop();
 }

@@ -40,7 +40,7 @@ void hash_table_add(struct arena *, struct hash_table *, uint64_t hash, uint32_t
 
 /* Reserves space for one hash_table_insert(), as BUDGET_OTHER. False, with no change, if memory
  * ran out. */
-bool hash_table_reserve(struct budget *, struct hash_table *);
+[[nodiscard]] bool hash_table_reserve(struct budget *, struct hash_table *);
 void hash_table_insert(struct hash_table *, uint64_t hash, uint32_t number);
 void hash_table_free(struct budget *, struct hash_table *);
 

@@ -20,8 +20,7 @@ struct interface_function {
   unsigned traits;
 };
 
-#define INTERFACE(kind, function, with)                                                        \
-  { #function, offsetof(struct kind, function), with }
+#define INTERFACE(kind, function, with) {#function, offsetof(struct kind, function), with}
 
 /* The name of the first function that is missing, or present although no trait requires it.
  * NULL if all match the traits. */

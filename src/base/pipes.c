@@ -54,8 +54,7 @@ static bool lock(void) {
   return true;
 }
 
-static void unlock(void *unused) {
-  (void)unused;
+static void unlock(void *) {
   fcntl(copies.file, F_SETLK, &(struct flock){.l_type = F_UNLCK});
 }
 

@@ -27,7 +27,7 @@ struct record_field {
 
 /* The member must be a number, or an array of numbers. Its size is part of the format. */
 #define RECORD_FIELD(type, name, member, old_offset)                                           \
-  { name, offsetof(type, member), sizeof(((type *)0)->member), old_offset }
+  {name, offsetof(type, member), sizeof(((type *)0)->member), old_offset}
 
 /* A member of any length. All zero: empty. A reader
  * that lacks the memory for it leaves it empty, so it suits only what can be computed again. */
@@ -37,8 +37,7 @@ struct record_blob {
   struct budget *budget; /* charged for `at`, as BUDGET_STORE; set it before reading */
 };
 
-#define RECORD_BLOB(type, name, member)                                                        \
-  { name, offsetof(type, member), 0, RECORD_ADDED }
+#define RECORD_BLOB(type, name, member) {name, offsetof(type, member), 0, RECORD_ADDED}
 
 /* Zeroed bytes; empty if memory ran out, or they are too many. */
 struct record_blob record_blob_make(struct budget *, uint64_t bytes);

@@ -38,7 +38,7 @@ void sink_read_stream(struct sink *, FILE *, const char *name);
 /* When writing, puts the complete file on disk under its name. When reading, checks that all of
  * it was read. False if anything failed since it was opened; a new file is then discarded, and
  * the one it was to replace is unchanged. */
-bool sink_commit(struct sink *);
+[[nodiscard]] bool sink_commit(struct sink *);
 
 /* Ends the file without committing it; a new file is discarded. */
 void sink_drop(struct sink *);

@@ -32,7 +32,7 @@ bool staged_open_private(struct staged *, int folder, const char *name);
 
 /* Replaces the target, or leaves it as it was; either way nothing is staged afterwards.
  * `durable`: the contents and the name are flushed to the disk. */
-bool staged_commit(struct staged *, bool durable);
+[[nodiscard]] bool staged_commit(struct staged *, bool durable);
 
 /* Discards the file, if one is staged. Keeps errno. */
 void staged_drop(struct staged *);

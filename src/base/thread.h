@@ -15,8 +15,8 @@ enum thread_signals {
 };
 
 /* The caller charges `stack_bytes` to its budget. False if the system refuses the thread. */
-bool thread_start(pthread_t *, size_t stack_bytes, enum thread_signals, void *(*run)(void *),
-                  void *argument);
+[[nodiscard]] bool thread_start(pthread_t *, size_t stack_bytes, enum thread_signals,
+                                void *(*run)(void *), void *argument);
 
 /* The time for pthread_cond_timedwait() that is `seconds` from now. */
 struct timespec thread_deadline(double seconds);
@@ -27,8 +27,7 @@ struct thread_latch {
   pthread_cond_t changed;
   bool is_set;
 };
-#define THREAD_LATCH                                                                           \
-  { PTHREAD_MUTEX_INITIALIZER, PTHREAD_COND_INITIALIZER, false }
+#define THREAD_LATCH {PTHREAD_MUTEX_INITIALIZER, PTHREAD_COND_INITIALIZER, false}
 
 void thread_latch_set(struct thread_latch *);
 /* False if it is not set within `seconds`. */

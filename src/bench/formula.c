@@ -293,7 +293,7 @@ static struct formula_value read_comparison(struct reader *r) {
   if (a.kind != b.kind)
     return number_of(which == 1);
   int order = compare_values(a, b);
-  bool holds[] = {order == 0, order != 0, order <= 0, order >= 0, order<0, order> 0};
+  bool holds[] = {order == 0, order != 0, order <= 0, order >= 0, order < 0, order > 0};
   return number_of(holds[which]);
 }
 

@@ -34,8 +34,7 @@ static void blocked_signals(sigset_t *set) {
 }
 
 /* Only a signal with a handler interrupts wait_briefly(). */
-static void on_child(int number) {
-  (void)number;
+static void on_child(int) {
 }
 
 void launch_block_signals(void) {

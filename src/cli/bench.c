@@ -32,7 +32,7 @@ struct bench {
 static const char *folder_of(struct arena *arena, const char *path) {
   const char *slash = strrchr(path, '/');
   const char *folder = strcmp(path, "-") == 0 || slash == NULL ? "."
-                       : slash == path                         ? "/"
+                       : slash == path ? "/"
                                        : arena_text(arena, path, (size_t)(slash - path));
   char *full = realpath(folder, NULL);
   if (full == NULL)

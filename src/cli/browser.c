@@ -31,8 +31,7 @@ int command_dap(const struct options *o) {
   return refuse(o);
 }
 
-int command_find_fences(const struct options *o) {
-  (void)o;
+int command_find_fences(const struct options *) {
   return fail_with(EXIT_INVALID, "the browser has no --find-fences: " SYSTEM_BROWSER_HINT);
 }
 

@@ -344,8 +344,8 @@ static bool write_graph(struct explore *e, const struct graph_format *format) {
 }
 
 static bool write_file(struct explore *e) {
-  static const struct graph_format *const format[] = {
-      [OPTIONS_DOT] = &graph_dot, [OPTIONS_AUT] = &graph_aut};
+  static const struct graph_format *const format[] = {[OPTIONS_DOT] = &graph_dot,
+                                                      [OPTIONS_AUT] = &graph_aut};
   const char *path = e->o->value[OPTION_OUTPUT].text;
   const bool is_aut = e->o->value[OPTION_FORMAT].number == OPTIONS_AUT;
   const struct target target = {OPTION_OUTPUT, path == NULL ? "-" : path,

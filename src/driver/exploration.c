@@ -50,20 +50,17 @@ static uint64_t test(const void *asking, uint64_t conditions, const uint8_t *sta
   return call((struct asking *)(uintptr_t)asking, state, length, NULL) ? conditions : 0;
 }
 
-static void report(void *asking, uint32_t condition, const struct search_trail *trail,
-                   const struct search_stats *stats) {
+static void report(void *asking, uint32_t, const struct search_trail *trail,
+                   const struct search_stats *) {
   struct asking *k = asking;
-  (void)condition;
-  (void)stats;
   if (trail->initial == TS_NONE)
     k->lacks_memory = true;
   if (!call(k, NULL, 0, trail) && !k->lacks_memory)
     k->is_answered = true;
 }
 
-static bool goes_on(void *asking, const struct search_visited *visited) {
+static bool goes_on(void *asking, const struct search_visited *) {
   const struct asking *k = asking;
-  (void)visited;
   return !k->is_answered && !k->lacks_memory;
 }
 

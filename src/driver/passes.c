@@ -172,8 +172,7 @@ static struct driver *finish_check(const struct passes *p, struct driver *first)
   return d;
 }
 
-static void withdraw_unconfirmed(struct driver *d, const struct driver *unused) {
-  (void)unused;
+static void withdraw_unconfirmed(struct driver *d, const struct driver *) {
   for (uint32_t i = 0; i < d->plan.n_tasks; i++)
     if (d->job.tasks.at[i].is_done &&
         d->job.tasks.at[i].attempt->result.verdict == SEARCH_VERIFIED)

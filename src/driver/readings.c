@@ -65,8 +65,7 @@ bool readings_has_run(const struct driver *d) {
 
 /* ---- errors that rest on a guess ---- */
 
-static void blame_guesses(struct driver *d, const struct driver *unused) {
-  (void)unused;
+static void blame_guesses(struct driver *d, const struct driver *) {
   for (uint32_t i = 0; i < d->plan.n_tasks; i++) {
     if (!has_run(attempt_of(d, i)) || attempt_of(d, i)->outcome.reason != NULL)
       continue;

@@ -124,7 +124,7 @@ static void call_successors(void *context) {
   g->f->model->successors(g->state, &g->out);
 }
 
-static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t length,
+static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t,
                           struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
   struct successor_call g = {.out = {on_successor, on_failure},
                              .f = foreign_of(ts),
@@ -132,7 +132,6 @@ static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t le
                              .skip = skip,
                              .batch = out,
                              .from = *cursor};
-  (void)length;
   const enum guard_crash crash = call_watched(g.f, call_successors, &g);
   if (crash == GUARD_STOPPED)
     return TS_STOPPED;
@@ -195,11 +194,10 @@ bool foreign_label(const struct foreign *f, uint32_t label, const uint8_t *state
 
 /* The index of the first invariant, starting at `from`, that fails or crashes, or n_properties.
  * The model's own invariants come first. */
-static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t length,
-                         uint32_t from, uint32_t *fault) {
+static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t, uint32_t from,
+                         uint32_t *fault) {
   const struct foreign *f = foreign_of(ts);
   const uint32_t own = f->model->n_invariants;
-  (void)length;
   *fault = TS_NONE;
   for (uint32_t i = from; i < f->shape.n_properties; i++)
     if (value_of(f, i < own ? f->model->invariant[i].holds : NULL, i - own, state, fault) ==
@@ -211,24 +209,21 @@ static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t len
 
 /* Measures are numbered after the command line's invariants. They are 32 bits wide, and larger
  * values saturate. */
-static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t length,
-                       uint32_t which) {
+static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t, uint32_t which) {
   const struct foreign *f = foreign_of(ts);
   uint32_t fault;
-  (void)length;
   int64_t value =
       value_of(f, NULL, f->shape.n_properties - f->model->n_invariants + which, state, &fault);
   return value < INT32_MIN ? INT32_MIN : (int32_t)MIN_OF(value, INT32_MAX);
 }
 
 /* Among the command line's expressions, atoms follow the invariants and measures. */
-static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t length,
-                       uint32_t first, uint32_t n, uint32_t *fault) {
+static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t, uint32_t first,
+                       uint32_t n, uint32_t *fault) {
   const struct foreign *f = foreign_of(ts);
   const uint32_t before =
       f->shape.n_properties - f->model->n_invariants + f->shape.n_measures + first;
   uint64_t found = 0;
-  (void)length;
   *fault = TS_NONE;
   for (uint32_t i = 0; i < n; i++) {
     uint32_t atom_fault;
@@ -240,10 +235,9 @@ static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t lengt
   return found;
 }
 
-static int32_t ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
+static int32_t ends(const struct ts *ts, const uint8_t *state, uint32_t) {
   const struct cairn_model *model = foreign_of(ts)->model;
   uint32_t fault;
-  (void)length;
   return value_of(foreign_of(ts), model->ends, 0, state, &fault) != 0 && fault == TS_NONE;
 }
 

@@ -32,7 +32,7 @@ struct atom_reader {
   struct formula_atom {
     const struct source *text;
     struct span span;
-  } * at;
+  } *at;
   uint32_t n, capacity;
 };
 
@@ -78,11 +78,10 @@ static bool has_open_operator(const struct source *source) {
 }
 
 /* A reader of atoms that only looks at their expansions. */
-static bool examine(void *context, struct diag *diag, struct span span, uint32_t *number) {
+static bool examine(void *context, struct diag *, struct span span, uint32_t *number) {
   struct expansion *e = context;
   const char *text = source_squeeze(e->model->arena, span, UINT32_MAX);
   const struct source *own = NULL;
-  (void)diag;
   *number = 0;
   if (!e->is_needed)
     own = e->language->expand(e->model,

@@ -160,7 +160,7 @@ static bool make_line(const struct cairn *c, const char *model, struct command_l
     line->argv[line->argc++] = (char *)(uintptr_t)first[i];
   for (uint32_t i = 0; i < c->args.n; i++)
     line->argv[line->argc++] = c->args.at[i];
-  line->argv[line->argc++] = (char *)(uintptr_t) "--";
+  line->argv[line->argc++] = (char *)(uintptr_t)"--";
   line->argv[line->argc++] = (char *)(uintptr_t)model;
   return true;
 }

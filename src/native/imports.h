@@ -13,7 +13,7 @@ struct environment {
     char *text;
     const char *saved;
     size_t bytes;
-  } * at;
+  } *at;
   uint32_t n, capacity;
 };
 

@@ -200,11 +200,9 @@ static void add_reads(const struct net_explainer *m, const struct net_term *term
   add_reads(m, term->b, out);
 }
 
-static void reads(const struct ts_explain *x, bool is_property, uint32_t i,
-                  const uint8_t *state, struct arena *arena, struct ts_reads *out) {
+static void reads(const struct ts_explain *x, bool is_property, uint32_t i, const uint8_t *,
+                  struct arena *, struct ts_reads *out) {
   const struct net_explainer *m = x->model;
-  (void)state;
-  (void)arena;
   add_reads(m, is_property ? m->property[i].holds : (*m->atom)[i].holds, out);
 }
 

@@ -20,6 +20,7 @@
 
 #include "base/bits.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 enum {
@@ -113,9 +114,9 @@ static bool combine(struct farkas *f, int64_t *value, const struct ray *grows,
   int64_t a = -(shrinks->value[at] / common), b = grows->value[at] / common, x, y;
   bool overflows = false;
   for (uint32_t i = 0; i < f->width; i++) {
-    overflows |= __builtin_mul_overflow(grows->value[i], a, &x);
-    overflows |= __builtin_mul_overflow(shrinks->value[i], b, &y);
-    overflows |= __builtin_add_overflow(x, y, &value[i]);
+    overflows |= ckd_mul(&x, grows->value[i], a);
+    overflows |= ckd_mul(&y, shrinks->value[i], b);
+    overflows |= ckd_add(&value[i], x, y);
     overflows |= value[i] == INT64_MIN; /* cannot be negated */
   }
   f->work += f->width;
@@ -215,9 +216,9 @@ static void find_rays(struct farkas *f) {
 static void tighten_bounds(const struct farkas *f, const struct ray *ray, uint32_t *bound) {
   uint64_t sum = 0, product;
   for (uint32_t i = 0; i < f->net->n_places; i++) {
-    bool overflows = __builtin_mul_overflow((uint64_t)ray->value[i],
-                                            (uint64_t)f->net->place[i].initial, &product);
-    if (overflows || __builtin_add_overflow(sum, product, &sum))
+    bool overflows =
+        ckd_mul(&product, (uint64_t)ray->value[i], (uint64_t)f->net->place[i].initial);
+    if (overflows || ckd_add(&sum, sum, product))
       return;
   }
   for (uint32_t i = 0; i < f->net->n_places; i++)

@@ -255,10 +255,9 @@ static void add_properties(struct shape_builder *s, const struct net_options *op
 }
 
 /* The first invariant from number `from` on that is false, or n_properties. */
-static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t length,
-                         uint32_t from, uint32_t *fault) {
+static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t, uint32_t from,
+                         uint32_t *fault) {
   const struct net_model *model = net_model_of(ts);
-  (void)length;
   *fault = TS_NONE;
   uint32_t i = from;
   while (i < model->n_properties &&
@@ -268,10 +267,8 @@ static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t len
 }
 
 /* Measures are 32 bits wide; larger values saturate. */
-static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t length,
-                       uint32_t which) {
+static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t, uint32_t which) {
   const struct net_model *model = net_model_of(ts);
-  (void)length;
   int64_t value = net_evaluate(model->fire, model->measure[which].value, state);
   return value < INT32_MIN ? INT32_MIN : (int32_t)MIN_OF(value, INT32_MAX);
 }
@@ -303,11 +300,10 @@ void net_add_claims(struct ts *ts, const struct net_atom *atom, uint32_t n_atoms
 }
 
 /* The truth values of the claims' atoms [first, first + n), as a bit set. */
-static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t length,
-                       uint32_t first, uint32_t n, uint32_t *fault) {
+static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t, uint32_t first,
+                       uint32_t n, uint32_t *fault) {
   const struct net_model *model = net_model_of(ts);
   uint64_t found = 0;
-  (void)length;
   *fault = TS_NONE;
   for (uint32_t i = 0; i < n; i++)
     found |= (uint64_t)(net_evaluate(model->fire, model->atom[first + i].holds, state) != 0)
@@ -317,9 +313,8 @@ static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t lengt
 
 /* ---- the model ---- */
 
-static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
+static uint32_t initial(const struct ts *ts, uint32_t, uint8_t *row) {
   const struct net_layout *layout = net_model_of(ts)->layout;
-  (void)which;
   for (uint32_t i = 0; i < layout->n_slots; i++) {
     const struct net_slot *slot = &layout->slot[i];
     ts_write(row + slot->offset, slot->bytes, slot->initial);
@@ -327,15 +322,13 @@ static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
   return layout->bytes;
 }
 
-static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t length,
+static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t,
                           struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
-  (void)length;
   return fire_successors(net_model_of(ts)->fire, state, cursor, skip, out);
 }
 
 /* True for a final marking, which is a valid end state. */
-static int32_t ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
-  (void)length;
+static int32_t ends(const struct ts *ts, const uint8_t *state, uint32_t) {
   return final_is_reached(net_model_of(ts)->net, net_model_of(ts)->layout, state);
 }
 
@@ -346,20 +339,17 @@ static uint32_t undo(const struct ts *ts, const uint8_t *state, uint32_t length,
 }
 
 /* This and the next two fire the reversed net, chiefly for --forget pseudo-root. */
-static int32_t predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
+static int32_t predecessors(const struct ts *ts, const uint8_t *state, uint32_t,
                             struct ts_event *cursor, struct ts_batch *out) {
-  (void)length;
   return net_predecessors(net_model_of(ts)->backward, state, cursor, out);
 }
 
-static uint32_t n_predecessors(const struct ts *ts, const uint8_t *state, uint32_t length) {
-  (void)length;
+static uint32_t n_predecessors(const struct ts *ts, const uint8_t *state, uint32_t) {
   return net_n_predecessors(net_model_of(ts)->backward, state);
 }
 
-static int32_t all_predecessors(const struct ts *ts, const uint8_t *state, uint32_t length,
+static int32_t all_predecessors(const struct ts *ts, const uint8_t *state, uint32_t,
                                 struct ts_event *cursor, struct ts_batch *out) {
-  (void)length;
   return net_all_predecessors(net_model_of(ts)->backward, state, cursor, out);
 }
 

@@ -69,12 +69,11 @@ static bool put(const struct net_model *m, struct stepper_path *path, struct net
                        : put_counter(m, path, at.cell, arc.weight);
 }
 
-static enum stepper_end follow(const struct ts_stepper *stepper, uint32_t action, bool timeout,
+static enum stepper_end follow(const struct ts_stepper *stepper, uint32_t action, bool,
                                struct stepper_path *path) {
   const struct net_model *m = model_of(stepper);
   const struct net *net = m->net;
   const uint32_t t = m->fire->transition[action];
-  (void)timeout;
   if (!is_enabled(m, path, action))
     return TS_BLOCKED;
   path->execute(path, action, TS_NONE);

@@ -75,7 +75,7 @@ struct outcome_values {
   const char *text;
   struct outcome_range {
     int32_t low, high;
-  } * range; /* ascending, with gaps between them */
+  } *range; /* ascending, with gaps between them */
   uint32_t n_ranges;
   bool is_exact;     /* it takes no others */
   const char **name; /* by value; each may be NULL */

@@ -327,8 +327,8 @@ bool search_serialize(struct search *s, struct sink *sink) {
 void search_save_partition(struct search *s, uint32_t partition, struct sink *sink) {
   if (s->saving != NULL)
     s->saving->save(s, partition, sink);
-  else if (search_serialize_head(s, sink))
-    search_serialize(s, sink);
+  else if (!search_serialize_head(s, sink) || !search_serialize(s, sink))
+    sink_refuse(sink, "cannot be written: memory ran out"); /* unless it has failed already */
 }
 
 void search_save(struct search *s, struct sink *sink) {

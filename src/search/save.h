@@ -6,11 +6,11 @@
 
 /* Allocates the result's arrays for truncations and statement coverage. False if the budget is
  * exhausted. */
-bool search_open_notes(struct search_result *, const struct ts_shape *);
+[[nodiscard]] bool search_open_notes(struct search_result *, const struct ts_shape *);
 /* Save or load a search. The head decides how the parts are opened; the rest is loaded into
  * freshly opened parts. False if memory ran out or the sink refused. */
-bool search_serialize_head(struct search *, struct sink *);
-bool search_serialize(struct search *, struct sink *);
+[[nodiscard]] bool search_serialize_head(struct search *, struct sink *);
+[[nodiscard]] bool search_serialize(struct search *, struct sink *);
 /* Called between two expansions. Writes a checkpoint if one is due and the order can be
  * saved. */
 void worker_checkpoint(struct worker *);

@@ -147,7 +147,8 @@ const struct search_options *search_options_of(const struct search *);
 /* Saves the result of a complete search, or loads it into one that has only its budget. False
  * if memory ran out or the sink refused.
  */
-bool search_result_serialize(struct search_result *, const struct ts_shape *, struct sink *);
+[[nodiscard]] bool search_result_serialize(struct search_result *, const struct ts_shape *,
+                                           struct sink *);
 
 /* Runs a search. Always fills *result, even if memory runs out; free it with
  * search_result_free(). A counterexample has been checked by replaying it. */
@@ -157,11 +158,12 @@ void search_run(const struct ts *, const struct search_options *, struct budget 
 void search_discard(struct search_suspended *);
 /* Replays the counterexample that the caller has put into a result, and
  * shortens it if the options say so. False if it does not replay, or memory ran out. */
-bool search_adopt_trail(const struct ts *, const struct search_options *,
-                        struct search_result *);
+[[nodiscard]] bool search_adopt_trail(const struct ts *, const struct search_options *,
+                                      struct search_result *);
 /* Copies a result that has no counterexample, without its samples and the widths of the levels.
  * False if memory ran out; the copy must be freed in any case. */
-bool search_result_copy(struct search_result *to, const struct search_result *from);
+[[nodiscard]] bool search_result_copy(struct search_result *to,
+                                      const struct search_result *from);
 /* Frees the samples, and the widths of the levels, which can be as large as the store was. */
 void search_result_trim(struct search_result *);
 void search_result_free(struct search_result *);
@@ -216,7 +218,7 @@ struct claim_blame search_trail_failing(const struct ts *, const struct search_t
 const char *search_verdict_name(enum search_verdict);     /* "verified" … */
 const char *search_guarantee_name(enum search_guarantee); /* "exact" … */
 const char *search_strategy_name(enum por_strategy);      /* "alone" … */
-const char *search_error_name(enum search_error_kind); /* as in the JSON: "model-error" … */
+const char *search_error_name(enum search_error_kind);    /* as in the JSON: "model-error" … */
 /* The kind of error for a state that violates the property. */
 enum search_error_kind search_property_error(const struct ts_property *);
 /* The kind of error for a cycle that the claim, which may be NULL, accepts. */

@@ -312,11 +312,7 @@ static void automaton_find(struct store_work *work, struct rows *rows, uint32_t 
 }
 
 /* This store does not use the hashes. */
-static void automaton_prefetch(const struct store_work *work, const uint64_t *hash,
-                               uint32_t n) {
-  (void)work;
-  (void)hash;
-  (void)n;
+static void automaton_prefetch(const struct store_work *, const uint64_t *, uint32_t) {
 }
 
 /* Checks that w->path is the path of the valid prefix of the last word. */

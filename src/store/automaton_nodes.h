@@ -55,12 +55,14 @@ struct automaton_nodes {
 
 /* Tests shorten `hash_mask` to force collisions. False if memory ran out; there is then nothing
  * to close. */
-bool automaton_nodes_open(struct automaton_nodes *, struct budget *, uint64_t hash_mask);
+[[nodiscard]] bool automaton_nodes_open(struct automaton_nodes *, struct budget *,
+                                        uint64_t hash_mask);
 void automaton_nodes_close(struct automaton_nodes *);
 
 /* Reserves memory so that `nodes` nodes with `edges` edges in total can be created without
  * failure. It may move all nodes. False if memory ran out. */
-bool automaton_nodes_reserve(struct automaton_nodes *, uint64_t nodes, uint64_t edges);
+[[nodiscard]] bool automaton_nodes_reserve(struct automaton_nodes *, uint64_t nodes,
+                                           uint64_t edges);
 
 /* A quick, conservative test whether changed copies of any `nodes` nodes fit. */
 static inline bool automaton_nodes_fit(const struct automaton_nodes *t, uint64_t nodes) {
@@ -127,7 +129,7 @@ uint64_t automaton_nodes_used(const struct automaton_nodes *);
 
 /* See arrays/save.h. */
 void automaton_nodes_save(const struct automaton_nodes *, struct sink *);
-bool automaton_nodes_load(struct automaton_nodes *, struct sink *);
+[[nodiscard]] bool automaton_nodes_load(struct automaton_nodes *, struct sink *);
 
 /* Checks all nodes and returns a description of the first broken invariant, or NULL. Sets
  * *words to the number of words that `root` accepts. */

@@ -127,8 +127,7 @@ static struct store_work *compact_begin(struct store *s) {
   return &s->work;
 }
 
-static void compact_end(struct store_work *work) {
-  (void)work;
+static void compact_end(struct store_work *) {
 }
 
 static inline void prefetch(const struct store *s, const uint64_t *hash, uint32_t n) {
@@ -185,14 +184,12 @@ static void compact_find(struct store_work *work, struct rows *rows, uint32_t fr
 }
 
 static uint32_t compact_each(struct store_work *work, uint64_t *cursor, struct rows *rows,
-                             uint64_t *bits) {
+                             uint64_t *) {
   assert(rows->batch.capacity >= STORE_DRAIN);
-  (void)bits;
   return values_list(&work->store->values, cursor, rows->hash, rows->batch.capacity);
 }
 
-static void compact_release(struct store_work *work, uint64_t cursor, uint32_t n) {
-  (void)n;
+static void compact_release(struct store_work *work, uint64_t cursor, uint32_t) {
   values_release(&work->store->values, cursor);
 }
 

@@ -54,7 +54,8 @@ struct rows {
 
 size_t rows_bytes(const struct ts_shape *, uint32_t capacity);
 /* Allocates `capacity` rows from BUDGET_OPEN. False if the budget is exhausted. */
-bool rows_open(struct rows *, const struct ts_shape *, struct budget *, uint32_t capacity);
+[[nodiscard]] bool rows_open(struct rows *, const struct ts_shape *, struct budget *,
+                             uint32_t capacity);
 void rows_close(struct rows *, struct budget *);
 
 /* Gives a batch the coverage arrays, counters and tick of another. */

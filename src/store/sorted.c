@@ -49,8 +49,7 @@ static struct store_work *sorted_begin(struct store *s) {
   return &s->work;
 }
 
-static void sorted_end(struct store_work *work) {
-  (void)work;
+static void sorted_end(struct store_work *) {
 }
 
 /* ---- searching ---- */

@@ -252,10 +252,7 @@ static void tree_find(struct store_work *work, struct rows *rows, uint32_t from,
 }
 
 /* This store does not use the hashes. */
-static void tree_prefetch(const struct store_work *work, const uint64_t *hash, uint32_t n) {
-  (void)work;
-  (void)hash;
-  (void)n;
+static void tree_prefetch(const struct store_work *, const uint64_t *, uint32_t) {
 }
 
 /* Loads the two numbers of a pair into parts_work.down, at the tops of the two trees. */
@@ -284,9 +281,8 @@ static uint32_t tree_get(struct store_work *work, uint64_t ref, uint8_t *row) {
   return assemble(worker_of(work), ref) ? parts_unrow(&worker_of(work)->parts, row) : 0;
 }
 
-static bool tree_remove(struct store_work *work, uint64_t ref, uint64_t hash) {
+static bool tree_remove(struct store_work *work, uint64_t ref, uint64_t) {
   struct store *s = work->store;
-  (void)hash;
   if (!cleary_remove(&s->root, key_of(s, ref)))
     return false;
   s->removed++;

@@ -35,11 +35,11 @@ struct transport {
 
 /* Each of `ranks` gets a range of the n partitions, and at least one. False if the budget is
  * exhausted; transport_merge() and transport_close() work even then. */
-bool transport_open(struct transport *, uint32_t n, struct pool_threads, struct ranks *,
-                    struct budget *);
+[[nodiscard]] bool transport_open(struct transport *, uint32_t n, struct pool_threads,
+                                  struct ranks *, struct budget *);
 /* Makes empty boxes. `capacity` must be the same in all ranks. False if the budget is
  * exhausted. */
-bool transport_make_boxes(struct transport *, size_t capacity);
+[[nodiscard]] bool transport_make_boxes(struct transport *, size_t capacity);
 void transport_close(struct transport *);
 
 static inline bool transport_is_local(const struct transport *t, uint32_t partition) {

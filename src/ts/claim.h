@@ -114,22 +114,45 @@ struct claim_joint {
 };
 
 struct claim {
+  /* ---- its origin, and what reports say of it ---- */
   enum claim_kind kind;
   const char *name; /* the user selects it by this; unique within a model */
-  const char
-      *alias; /* another name that selects it, or NULL; the automata of a file share one */
+  /* Another name that selects it, or NULL. The automata of a file share one. */
+  const char *alias;
   const char *description;     /* "ltl p", "never claim never_0" */
   const char *text;            /* its formula, if the description has only the name; or NULL */
   const char *constants;       /* says which of its conditions are constant; or NULL */
   struct ts_position position; /* in the model; none if it comes from the command line */
   bool is_requested;           /* supplied by the user, not by the model */
   bool continues_file;         /* an automaton after the first of its file */
+  const struct ltl_node *formula;    /* for the front end; or NULL */
+  const struct claim_copies *copies; /* may be NULL */
+  /* Why its formula could not be translated, or NULL. No product can be opened then. */
+  const char *too_large;
+
+  /* ---- the automaton ---- */
   uint32_t n_states, initial, n_marks;
   uint32_t first_transient;      /* states from this one on are transient; 0: none is */
   const struct claim_edge *edge; /* sorted by source state */
   const uint32_t *first;         /* each state's first edge; n_states + 1 entries */
-  uint32_t n_atoms, first_atom;  /* its range of shape->atom; at most 64 atoms */
-  uint32_t n_added_atoms;        /* the last atoms, which weak memory has added */
+  const uint8_t *is_error;       /* by state: 1 if reaching it is an error; NULL if none is */
+  uint32_t n_faults;
+  const struct ts_fault *fault;
+  /* false if every accepted run reaches an error, so no cycle search is needed */
+  bool has_cycles;
+  /* Finite runs of the system are ignored. Otherwise their last state repeats forever (the
+   * stutter extension). */
+  bool ignores_finite_runs;
+  /* An equivalent generalised Büchi automaton, with more marks and usually fewer states, or
+   * NULL. Only the members that describe the automaton are set; see claim_generalised(). */
+  const struct claim *generalised;
+  bool is_generalised; /* this is a result of claim_generalised() */
+  /* NULL unless it is a joint claim, whose atoms are those of the first copy. */
+  const struct claim_joint *joint;
+
+  /* ---- the atoms that it reads ---- */
+  uint32_t n_atoms, first_atom; /* its range of shape->atom; at most 64 atoms */
+  uint32_t n_added_atoms;       /* the last atoms, which weak memory has added */
   /* The atoms that it reads only under a condition, like the second one of `i < N && a[i] > 0`.
    * If there are any, a formula's `reads` gives the atoms that it reads in a letter, and a
    * never claim has readings instead. */
@@ -137,59 +160,52 @@ struct claim {
   uint64_t (*reads)(const struct claim *, uint64_t letter);
   const struct claim_reading *reading;
   uint32_t n_readings;
-  const uint8_t *is_error; /* by state: 1 if reaching it is an error; NULL if none is */
-  /* Finite runs of the system are ignored. Otherwise their last state repeats forever (the
-   * stutter extension). */
-  bool ignores_finite_runs;
-  /* Its runs are those of the model's stated fairness (ts/fairness.h), and so may stop. */
-  bool assumes_fairness;
-  /* It is the claim of `[] p`, where p is its only atom and compares two states. Its letter
-   * says whether p holds for standing still. An event that violates p leads to an error state
-   * too. */
-  bool is_of_steps;
+
+  /* ---- what reductions may assume ---- */
   bool stutter_invariant;   /* repeating a letter never affects acceptance */
   bool declares_invariance; /* its file says so, which earlier releases took on trust */
+  /* The reductions must be those of a checkpoint of a format up to 19: stutter invariance is
+   * only what the front end states, and cycles are cut by the numbers of the locations. */
+  bool is_basic;
   /* If the claim may count steps: a claim with the same atoms that accepts each run which
    * differs from an accepted one only in repeated letters; or NULL. A reduced search that finds
    * no error with it proves this claim. Its errors prove nothing. */
   const struct claim *closure;
-  const struct claim *original; /* the claim of which this is the closure; otherwise NULL */
-  /* Of a closure: it has the automaton of its original, but reads every atom in every state. */
-  bool is_strict_copy;
-  /* The reductions must be those of a checkpoint of a format up to 19: stutter invariance is
-   * only what the front end states, and cycles are cut by the numbers of the locations. */
-  bool is_basic;
-  /* false if every accepted run reaches an error, so no cycle search is needed */
-  bool has_cycles;
-  /* An equivalent generalised Büchi automaton, with more marks and usually fewer states, or
-   * NULL. Only the members that describe the automaton are set; see claim_generalised(). */
-  const struct claim *generalised;
-  bool is_generalised; /* this is a result of claim_generalised() */
+
+  /* ---- its fairness ---- */
+  /* Its runs are those of the model's stated fairness (ts/fairness.h), and so may stop. */
+  bool assumes_fairness;
   /* The atoms of the premises follow the claim's own. n_pairs is n_premises, or 0 if the
    * automaton includes them. */
   const struct claim *premise;
   uint32_t n_premises, n_pairs;
-  const struct claim_whole *whole;   /* NULL without premises */
-  const struct claim_copies *copies; /* for reports; may be NULL */
-  /* Of a premise: it was written as an assumption, and not as an alternative of the conclusion,
-   * like `<> [] p` in `<> [] p || c`. Searches need all premises; reports and vacuity only
-   * these. */
-  bool is_assumed;
+  const struct claim_whole *whole; /* NULL without premises */
   bool is_denied_pairs; /* it has several premises, but the options demand their translation */
-  /* Why its formula could not be translated, or NULL. No product can be opened then. */
-  const char *too_large;
-  uint32_t n_faults;
-  const struct ts_fault *fault;
+
+  /* ---- as the closure of another claim ---- */
+  const struct claim *original; /* that claim; NULL if this is no closure */
+  bool
+      is_strict_copy; /* it has the original's automaton, but reads every atom in every state */
+
+  /* ---- as a premise of another claim ---- */
+  /* It was written as an assumption, and not as an alternative of the conclusion, like
+   * `<> [] p` in `<> [] p || c`. Searches need all premises; reports and vacuity only these. */
+  bool is_assumed;
+
+  /* ---- as a property of steps ---- */
+  /* It is the claim of `[] p`, where p is its only atom and compares two states. Its letter
+   * says whether p holds for standing still. An event that violates p leads to an error state
+   * too. */
+  bool is_of_steps;
+
+  /* ---- as a question, which a violation answers ---- */
   /* For --reachable: its expression or formula; otherwise NULL. What violates the claim is a
    * *witness*, and proves the property. */
   const char *question;
   /* The same if it is an expression. That is the only atom, and a state in which it holds
    * violates the claim at once. */
   const char *goal;
-  const struct ltl_node *formula;          /* its origin, for the front end; or NULL */
   const struct claim_condition *condition; /* may be NULL */
-  const struct claim_joint
-      *joint; /* NULL unless it is one; its atoms are those of the first copy */
 };
 
 /* A suffix for the name of a Promela formula. It selects the claim as Spin's verifier runs

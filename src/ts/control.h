@@ -43,18 +43,19 @@ enum { TS_ACCESS_KINDS = 9 };
 #define TS_ACCESS_CHANGES                                                                      \
   (TS_WRITE | TS_SEND | TS_RECEIVE | TS_COMMUTING | TS_RV_SEND | TS_RV_RECEIVE)
 #define TS_ACCESS_CONFLICTS                                                                    \
-  {                                                                                            \
-    TS_ACCESS_CHANGES, TS_ACCESS_READS | TS_ACCESS_CHANGES,                                    \
-        TS_READ | TS_WRITE | TS_SEND | TS_NFULL, TS_READ | TS_WRITE | TS_RECEIVE | TS_NEMPTY,  \
-        TS_READ | TS_WRITE, TS_READ | TS_WRITE | TS_RV_RECEIVE,                                \
-        TS_READ | TS_WRITE | TS_RV_SEND, TS_WRITE | TS_SEND, TS_WRITE | TS_RECEIVE             \
-  }
+  {TS_ACCESS_CHANGES,                                                                          \
+   TS_ACCESS_READS | TS_ACCESS_CHANGES,                                                        \
+   TS_READ | TS_WRITE | TS_SEND | TS_NFULL,                                                    \
+   TS_READ | TS_WRITE | TS_RECEIVE | TS_NEMPTY,                                                \
+   TS_READ | TS_WRITE,                                                                         \
+   TS_READ | TS_WRITE | TS_RV_RECEIVE,                                                         \
+   TS_READ | TS_WRITE | TS_RV_SEND,                                                            \
+   TS_WRITE | TS_SEND,                                                                         \
+   TS_WRITE | TS_RECEIVE}
 #define TS_ACCESS_ENABLES                                                                      \
-  {                                                                                            \
-    TS_ACCESS_CHANGES, TS_ACCESS_CHANGES, TS_WRITE | TS_RECEIVE, TS_WRITE | TS_SEND,           \
-        TS_WRITE | TS_COMMUTING, TS_WRITE | TS_RV_RECEIVE, TS_WRITE | TS_RV_SEND,              \
-        TS_WRITE | TS_RECEIVE, TS_WRITE | TS_SEND                                              \
-  }
+  {TS_ACCESS_CHANGES,     TS_ACCESS_CHANGES,       TS_WRITE | TS_RECEIVE,                      \
+   TS_WRITE | TS_SEND,    TS_WRITE | TS_COMMUTING, TS_WRITE | TS_RV_RECEIVE,                   \
+   TS_WRITE | TS_RV_SEND, TS_WRITE | TS_RECEIVE,   TS_WRITE | TS_SEND}
 
 /* How one step accesses one item. The 16-bit members are sets of enum ts_access_kind. */
 struct ts_access {

@@ -31,7 +31,7 @@ void drawn_limit(struct ts *, uint64_t max_steps);
  * is negative, they first put it into the input channel, which must be empty. */
 void drawn_begin(struct ts *, uint64_t random, int character);
 /* False if memory ran out meanwhile, so that events are missing. */
-bool drawn_end(struct ts *);
+[[nodiscard]] bool drawn_end(struct ts *);
 
 /* If the event, which must be the last one fired of its action, stopped inside its sequence:
  * the component of the process that keeps control. Otherwise TS_NONE. */

@@ -26,18 +26,19 @@ struct list {
 };
 
 /* False if the budget is exhausted. The list is then empty, and may still be freed. */
-bool list_open(struct list *, const struct ts_shape *, uint32_t capacity, struct budget *);
+[[nodiscard]] bool list_open(struct list *, const struct ts_shape *, uint32_t capacity,
+                             struct budget *);
 void list_free(struct list *);
 
 /* Replaces the contents with the successors of a state, omitting the actions in `skip`, which
  * may be NULL. Rows are first filled with noise, to expose bytes that the model fails to write.
  * False if the budget is exhausted, if the poll stops, or if the code wrongly reports a full
  * batch. */
-bool list_fill(struct list *, const struct ts *, const struct ts_code *, const uint8_t *state,
-               uint32_t length, const uint64_t *skip);
+[[nodiscard]] bool list_fill(struct list *, const struct ts *, const struct ts_code *,
+                             const uint8_t *state, uint32_t length, const uint64_t *skip);
 
 /* Doubles the capacity and keeps the contents. False if the budget is exhausted. */
-bool list_grow(struct list *);
+[[nodiscard]] bool list_grow(struct list *);
 
 static inline const uint8_t *list_row(const struct list *list, uint32_t i) {
   return list->batch.rows + i * list->batch.stride;

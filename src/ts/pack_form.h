@@ -90,17 +90,13 @@ PACK_INLINE uint64_t pack_deposit_portable(uint64_t mask, const struct pack_move
 }
 
 #ifdef PACK_BMI2
-PACK_BMI2 static inline uint64_t pack_extract_native(uint64_t mask,
-                                                     const struct pack_moves *moves,
+PACK_BMI2 static inline uint64_t pack_extract_native(uint64_t mask, const struct pack_moves *,
                                                      uint64_t word) {
-  (void)moves;
   return _pext_u64(word, mask);
 }
 
-PACK_BMI2 static inline uint64_t pack_deposit_native(uint64_t mask,
-                                                     const struct pack_moves *moves,
+PACK_BMI2 static inline uint64_t pack_deposit_native(uint64_t mask, const struct pack_moves *,
                                                      uint64_t bits) {
-  (void)moves;
   return _pdep_u64(bits, mask);
 }
 #else

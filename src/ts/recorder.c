@@ -1,6 +1,8 @@
 /* recorder.c - see recorder.h. */
 #include "ts/recorder.h"
 
+#include <stdckdint.h>
+
 static const struct recorder_access untouched = {.low = INT32_MIN, .high = INT32_MAX};
 
 static struct recorder_access *touch(struct recorder *r, uint32_t cell) {
@@ -54,7 +56,7 @@ static void write_cell(struct stepper_path *path, uint32_t cell, int32_t value) 
 static void add(struct stepper_path *path, uint32_t cell, int32_t amount) {
   struct recorder_access *a = touch((struct recorder *)path, cell);
   int32_t sum;
-  if (__builtin_add_overflow(a->by, amount, &sum))
+  if (ckd_add(&sum, a->by, amount))
     write_cell(path, cell, (int32_t)((uint32_t)read_cell(path, cell) + (uint32_t)amount));
   else
     a->by = sum;

@@ -14,7 +14,7 @@ struct restricted_starts {
   struct restricted_start {
     const uint8_t *state;
     uint32_t length;
-  } * at;
+  } *at;
   uint32_t n, capacity;
 };
 

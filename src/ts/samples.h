@@ -36,7 +36,7 @@ void samples_offer(struct samples *, const uint8_t *state, uint32_t length,
 /* Appends the samples of another part of the search. NULL stands for a part without any. */
 void samples_merge(struct samples *, const struct samples *from);
 /* Saves them, or loads them into new ones. False if the sink refused or memory ran out. */
-bool samples_serialize(struct samples *, struct sink *);
+[[nodiscard]] bool samples_serialize(struct samples *, struct sink *);
 
 /* True if every expansion was kept. */
 bool samples_are_all(const struct samples *);

@@ -9,7 +9,7 @@
 /* ---- the formats ---- */
 
 /* The kinds of lines are numbered in the order in which they were added. */
-#define FROM(kind) (~((kind)-1u))
+#define FROM(kind) (~((kind) - 1u))
 
 static const struct trailfile_format formats[TRAILFILE_FORMAT + 1] = {
     [1] = {.lacks = FROM(TRAILFILE_OPTIONS), .merging = TS_MERGE_LEGACY},

@@ -113,7 +113,7 @@ static int32_t unary(const struct ir_expr *e, const uint8_t *row, bool *fault) {
   int32_t a = slow_value(e->a, row, fault);
   return e->kind == IR_NOT   ? !a
          : e->kind == IR_NEG ? (int32_t)(0u - (uint32_t)a)
-                             : (int32_t) ~(uint32_t)a;
+                             : (int32_t)~(uint32_t)a;
 }
 
 static int32_t lazy(const struct ir_expr *e, const uint8_t *row, bool *fault) {

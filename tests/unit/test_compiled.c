@@ -39,7 +39,9 @@ static struct how {
   bool is_reduced; /* the self-check does not know that `calls` gives removals priority */
 } how = {.most = 500};
 
-static struct totals { uint32_t models, passed_over, failed; } totals;
+static struct totals {
+  uint32_t models, passed_over, failed;
+} totals;
 
 static bool open_visit(struct visit *visit, struct budget *budget, const struct ts_shape *shape,
                        uint32_t most) {

@@ -36,7 +36,9 @@ static struct {
   struct search_result want; /* of the search that does not move */
 } world;
 
-static struct { uint32_t partial, moved, found, verified, relieved; } seen;
+static struct {
+  uint32_t partial, moved, found, verified, relieved;
+} seen;
 
 static uint32_t block_of(const uint8_t *row) {
   return graph_node(&world.graph, row) / BLOCK;

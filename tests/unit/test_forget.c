@@ -100,7 +100,9 @@ static void search(const struct graph *g, const struct how *how, struct budget *
 }
 
 /* Of searches that count all errors. One that gave up has shown nothing. */
-static struct { uint32_t searches, gave_up; } tally;
+static struct {
+  uint32_t searches, gave_up;
+} tally;
 
 static bool can_replay(const struct graph *g, const struct search_trail *trail,
                        struct budget *budget) {

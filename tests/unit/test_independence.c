@@ -24,7 +24,7 @@ static uint32_t initial(const struct ts *ts, uint32_t which, uint8_t *row) {
 static int32_t successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                           struct ts_event *cursor, const uint64_t *skip, struct ts_batch *out) {
   (void)ts;
-  const bool can[3] = {state[0] < 2, state[1]<2, state[0]> 0 && state[1] > 0};
+  const bool can[3] = {state[0] < 2, state[1] < 2, state[0] > 0 && state[1] > 0};
   for (uint32_t a = cursor->action; a < 3; a++) {
     if (!can[a] || (skip != NULL && bits_test(skip, a)))
       continue;

@@ -43,7 +43,9 @@ static struct {
 } world;
 
 /* How often what was tested came to pass: each must. */
-static struct { uint32_t partial, moved, cut_in_move, errors, relieved; } seen;
+static struct {
+  uint32_t partial, moved, cut_in_move, errors, relieved;
+} seen;
 
 static int32_t watched_successors(const struct ts *ts, const uint8_t *state, uint32_t length,
                                   struct ts_event *cursor, const uint64_t *skip,

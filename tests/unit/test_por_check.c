@@ -131,9 +131,8 @@ static void expect(struct scenario s, const char *complaint) {
     continue;
 }
 
-#define ARCS(...) ((const struct arc[]){__VA_ARGS__, {.from = END}})
-#define ARC(from, action, to)                                                                  \
-  { from, action, to, TS_FINE }
+#define ARCS(...)             ((const struct arc[]){__VA_ARGS__, {.from = END}})
+#define ARC(from, action, to) {from, action, to, TS_FINE}
 
 static void expect_from_first(const struct arc *arcs, uint32_t violating,
                               const char *complaint) {

@@ -186,8 +186,7 @@ static const struct {
   const char *name;
   const void *by;
 } substitutes[] = {
-#define BY(name, function)                                                                     \
-  { name, (const void *)(function) }
+#define BY(name, function) {name, (const void *)(function)}
     BY("exit", on_exit_status),
     BY("_exit", on_exit_now),
     BY("_Exit", on_exit_now),

@@ -84,11 +84,10 @@ static bool is_needed(const struct group *g, const char *path) {
   return false;
 }
 
-static int add_member(struct dl_phdr_info *info, size_t size, void *group) {
+static int add_member(struct dl_phdr_info *info, size_t, void *group) {
   struct group *g = group;
   const struct object o = {info->dlpi_addr, info->dlpi_phdr, info->dlpi_phnum,
                            info->dlpi_tls_modid};
-  (void)size;
   if (g->n == 0 ? contains(&o, g->address) : is_needed(g, info->dlpi_name))
     g->at[g->n++] = o;
   return g->n == GROUP_SIZE;
@@ -256,10 +255,9 @@ bool object_bind(void *handle) {
 
 /* ---- imports ---- */
 
-static void report_import(struct listing *l, const struct object *o, const elf_relocation *r,
+static void report_import(struct listing *l, const struct object *, const elf_relocation *,
                           const elf_symbol *symbol, const char *name) {
   uintptr_t address = nearest_definition(l, name);
-  (void)o, (void)r;
   if (address == 0)
     address = (uintptr_t)dlsym(RTLD_DEFAULT, name);
   if (!is_in_group(&l->group, address) &&

@@ -59,8 +59,7 @@ void system_unmap(void *at, size_t bytes, size_t kept) {
 #ifdef __SANITIZE_THREAD__
 /* ThreadSanitizer does not see mremap, and would blame a region for the accesses of whichever
  * thread had its addresses before. */
-void *system_grow(void *old, size_t old_size, size_t size, bool huge) {
-  (void)huge;
+void *system_grow(void *old, size_t old_size, size_t size, bool) {
   char *at = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   if (at == MAP_FAILED)
     return NULL;
@@ -149,8 +148,7 @@ bool system_path_of(int file, char path[PATH_MAX]) {
 
 /* ---- processes ---- */
 
-void system_set_name(const char *name) {
-  (void)name;
+void system_set_name(const char *) {
 }
 
 bool system_own_path(char path[PATH_MAX]) {
@@ -219,7 +217,6 @@ void system_timer_end(struct system_timer *t) {
   t->is_running = false;
 }
 
-bool system_timer_sent(struct system_timer *t, const siginfo_t *info) {
-  (void)t;
+bool system_timer_sent(struct system_timer *, const siginfo_t *info) {
   return info->si_code == SI_TIMER;
 }

@@ -226,8 +226,7 @@ uint64_t machine_total_memory(const char *root) {
 
 /* Adds the size of libzstd's code. Most of that is for other levels of compression, and no
  * search that fits in memory runs any. */
-static int add_compressor(struct dl_phdr_info *library, size_t size, void *bytes) {
-  (void)size;
+static int add_compressor(struct dl_phdr_info *library, size_t, void *bytes) {
   for (size_t i = 0; i < library->dlpi_phnum && strstr(library->dlpi_name, "/libzstd.") != NULL;
        i++)
     if (library->dlpi_phdr[i].p_type == PT_LOAD && (library->dlpi_phdr[i].p_flags & PF_X))

@@ -60,8 +60,7 @@ void object_variables(const void *symbol, object_region *report, void *context) 
   list_sections(symbol, SEG_DATA, report, context);
 }
 
-static void count_bytes(void *sum, const void *at, size_t bytes, int add) {
-  (void)at, (void)add;
+static void count_bytes(void *sum, const void *, size_t bytes, int) {
   *(uint64_t *)sum += bytes;
 }
 
@@ -71,13 +70,11 @@ uint64_t machine_program_bytes(void) {
   return sum;
 }
 
-bool object_make_library(char *image, size_t size, bool *is_dynamic) {
-  (void)image, (void)size;
+bool object_make_library(char *, size_t, bool *is_dynamic) {
   *is_dynamic = true;
   return false;
 }
 
-uintptr_t object_base(void *handle) {
-  (void)handle;
+uintptr_t object_base(void *) {
   return 0;
 }

@@ -8,32 +8,25 @@ int object_own_names_flag(void) {
   return 0;
 }
 
-bool object_bind(void *handle) {
-  (void)handle;
+bool object_bind(void *) {
   return true;
 }
 
-const void *object_substitute(const char *name) {
-  (void)name;
+const void *object_substitute(const char *) {
   return NULL;
 }
 
-void object_substitute_in(void *memory, size_t bytes) {
-  (void)memory, (void)bytes;
+void object_substitute_in(void *, size_t) {
 }
 
-size_t object_variable_at(struct object_file model, const void *address, uintptr_t *begin,
-                          char *name, size_t size) {
-  (void)model, (void)address, (void)begin, (void)name, (void)size;
+size_t object_variable_at(struct object_file, const void *, uintptr_t *, char *, size_t) {
   return 0;
 }
 
-void object_thread_blocks(const void *symbol, object_module *report, void *context) {
-  (void)symbol, (void)report, (void)context;
+void object_thread_blocks(const void *, object_module *, void *) {
 }
 
-const uint8_t *object_thread_block(size_t module) {
-  (void)module;
+const uint8_t *object_thread_block(size_t) {
   return NULL;
 }
 
@@ -41,8 +34,6 @@ int64_t object_heap_blocks(void) {
   return 0;
 }
 
-bool object_imports(void *handle, object_name *report, void *context,
-                    struct object_traits *traits) {
-  (void)handle, (void)report, (void)context, (void)traits;
+bool object_imports(void *, object_name *, void *, struct object_traits *) {
   return false;
 }

@@ -24,7 +24,7 @@ void *object_open_library(const char *name, const char *version, int mode);
  * their own definitions, where the system can. object_bind() must follow, and does the rest. It
  * returns false if the system refuses that. */
 int object_own_names_flag(void);
-bool object_bind(void *handle);
+[[nodiscard]] bool object_bind(void *handle);
 /* The function that replaces the C library's of this name, or NULL. */
 const void *object_substitute(const char *name);
 /* Makes the same replacements in code that libtcc has linked, by the functions' addresses. */

@@ -49,18 +49,15 @@ int system_memory_file(void) {
   return -1;
 }
 
-bool system_seal(int memory_file) {
-  (void)memory_file;
+bool system_seal(int) {
   return false;
 }
 
-bool system_punch_hole(int file, uint64_t offset, uint64_t bytes) {
-  (void)file, (void)offset, (void)bytes;
+bool system_punch_hole(int, uint64_t, uint64_t) {
   return false;
 }
 
-bool system_is_in_memory(const char *folder) {
-  (void)folder;
+bool system_is_in_memory(const char *) {
   return SYSTEM_IS_BROWSER;
 }
 
@@ -82,8 +79,7 @@ void system_set_name(const char *name) {
   own_name = name;
 }
 
-bool system_process_name(pid_t process, char name[16]) {
-  (void)process;
+bool system_process_name(pid_t, char name[16]) {
   *name = '\0';
   return false;
 }
@@ -219,7 +215,6 @@ void system_timer_end(struct system_timer *timer) {
   timer->is_running = false;
 }
 
-bool system_timer_sent(struct system_timer *timer, const siginfo_t *info) {
-  (void)info;
+bool system_timer_sent(struct system_timer *timer, const siginfo_t *) {
   return timer != NULL && atomic_exchange(&timer->has_fired, false);
 }

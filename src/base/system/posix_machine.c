@@ -17,8 +17,7 @@
 
 /* ---- memory ---- */
 
-void *system_map(size_t bytes, bool huge) {
-  (void)huge;
+void *system_map(size_t bytes, bool) {
   void *at = mmap(NULL, bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   return at == MAP_FAILED ? NULL : at;
 }
@@ -44,8 +43,7 @@ void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge) {
 /* The memory assumed for the libraries and the stack, and the address space. */
 enum { OTHER_BYTES = 3 << 20, OTHER_ADDRESSES = 16 << 20 };
 
-uint64_t machine_total_memory(const char *root) {
-  (void)root;
+uint64_t machine_total_memory(const char *) {
   const long pages = sysconf(_SC_PHYS_PAGES);
   return pages > 0 ? (uint64_t)pages * (uint64_t)sysconf(_SC_PAGESIZE) : UINT64_MAX;
 }
@@ -63,8 +61,7 @@ static uint64_t available(void) {
   return total == UINT64_MAX ? total : total / 2;
 }
 
-uint64_t machine_system_memory(const char *root) {
-  (void)root;
+uint64_t machine_system_memory(const char *) {
   return available();
 }
 
@@ -96,8 +93,7 @@ uint64_t machine_peak_resident(void) {
   return getrusage(RUSAGE_SELF, &used) == 0 ? (uint64_t)used.ru_maxrss * SYSTEM_MAXRSS_UNIT : 0;
 }
 
-uint32_t machine_system_cpus(const char *root) {
-  (void)root;
+uint32_t machine_system_cpus(const char *) {
   const long n = sysconf(_SC_NPROCESSORS_ONLN);
   return n > 0 ? (uint32_t)n : 1;
 }
@@ -106,6 +102,5 @@ struct machine_binding machine_binding(void) {
   return (struct machine_binding){{0}};
 }
 
-void machine_bind(const struct machine_binding *binding) {
-  (void)binding;
+void machine_bind(const struct machine_binding *) {
 }

@@ -25,23 +25,20 @@
 void *realloc_in_place(void *, size_t);
 enum { ALIGNMENT = 4096 };
 
-void *system_map(size_t bytes, bool huge) {
+void *system_map(size_t bytes, bool) {
   void *at = aligned_alloc(ALIGNMENT, bytes);
-  (void)huge;
   return at == NULL ? NULL : memset(at, 0, bytes);
 }
 
-void system_unmap(void *at, size_t bytes, size_t kept) {
-  (void)bytes;
+void system_unmap(void *at, size_t, size_t kept) {
   if (kept == 0)
     free(at);
   else
     realloc_in_place(at, kept);
 }
 
-void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge) {
+void *system_grow(void *old, size_t old_bytes, size_t bytes, bool) {
   char *at = realloc_in_place(old, bytes);
-  (void)huge;
   if (at == NULL) {
     at = aligned_alloc(ALIGNMENT, bytes);
     if (at == NULL)
@@ -55,15 +52,13 @@ void *system_grow(void *old, size_t old_bytes, size_t bytes, bool huge) {
 
 /* ---- the machine ---- */
 
-uint64_t machine_total_memory(const char *root) {
-  (void)root;
+uint64_t machine_total_memory(const char *) {
   return emscripten_get_heap_max();
 }
 
 /* A browser does not tell. Tables that are copied as they grow leave gaps, so a search may take
  * twice its budget, which a small laptop must still have. */
-uint64_t machine_system_memory(const char *root) {
-  (void)root;
+uint64_t machine_system_memory(const char *) {
   return UINT64_C(1) << 30;
 }
 
@@ -85,8 +80,7 @@ uint64_t machine_peak_resident(void) {
   return emscripten_get_heap_size();
 }
 
-uint32_t machine_system_cpus(const char *root) {
-  (void)root;
+uint32_t machine_system_cpus(const char *) {
   return 1;
 }
 
@@ -94,29 +88,24 @@ struct machine_binding machine_binding(void) {
   return (struct machine_binding){{0}};
 }
 
-void machine_bind(const struct machine_binding *binding) {
-  (void)binding;
+void machine_bind(const struct machine_binding *) {
 }
 
 /* ---- objects: none can be loaded ---- */
 
-bool object_has_magic(const char *bytes) {
-  (void)bytes;
+bool object_has_magic(const char *) {
   return false;
 }
 
-const char *object_link_flag(bool is_user_code) {
-  (void)is_user_code;
+const char *object_link_flag(bool) {
   return "";
 }
 
-void *object_open_library(const char *name, const char *version, int mode) {
-  (void)name, (void)version, (void)mode;
+void *object_open_library(const char *, const char *, int) {
   return NULL;
 }
 
-void object_variables(const void *symbol, object_region *report, void *context) {
-  (void)symbol, (void)report, (void)context;
+void object_variables(const void *, object_region *, void *) {
 }
 
 /* ---- big numbers: GMP has no package for this system, but JavaScript has BigInt ---- */

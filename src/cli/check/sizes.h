@@ -21,7 +21,7 @@ struct sizes {
   } macro[SIZES_MAX_MACROS];
   struct sizes_size {
     uint32_t rank[SIZES_MAX_MACROS]; /* by macro: the index of its value */
-  } * size;
+  } *size;
 };
 
 /* Returns what is wrong, or NULL. Without --vary there are no sizes. */

@@ -24,10 +24,9 @@ static volatile struct ending {
   pid_t child; /* user code may fork others */
   bool is_announced;
   int status;
-} * ending;
+} *ending;
 
-static void wake(int number) {
-  (void)number;
+static void wake(int) {
 }
 
 [[noreturn]] static void die_by(int number) {

@@ -20,8 +20,7 @@ struct all_logs {
   struct conformance *result;
 };
 
-static void check_log(struct log_check *c, void *unused) {
-  (void)unused;
+static void check_log(struct log_check *c, void *) {
   if (log_read(c))
     (c->keys != NULL ? split_check : log_decide)(c);
 }

@@ -148,7 +148,7 @@ struct log_check {
     struct dropped_line { /* by --only */
       struct log_place place;
       uint64_t hash;
-    } * at;
+    } *at;
     uint32_t n, capacity;
   } dropped;
   struct bindings *bindings;
@@ -168,7 +168,7 @@ struct log_check {
       int32_t count;      /* where it was last rejected */
       uint32_t statement; /* TS_NONE: the end of the run has ended the line */
       bool is_whole;
-    } * at; /* two for each text: as a beginning, and whole */
+    } *at; /* two for each text: as a beginning, and whole */
     uint32_t n, capacity;
   } refused;
   struct event_list path; /* a search's result, in the reduced model */

@@ -10,7 +10,7 @@ struct keys {            /* all zero at first */
   struct {
     struct key_chain {
       uint32_t first, last; /* indices into `lines` */
-    } * at;
+    } *at;
     uint32_t n, capacity;
   } chains; /* by name */
   struct {
@@ -18,7 +18,7 @@ struct keys {            /* all zero at first */
       uint32_t file;
       int32_t index; /* its index in the file's spool */
       uint32_t next; /* line of the same key, or TS_NONE */
-    } * at;
+    } *at;
     uint32_t n, capacity;
   } lines;
 };

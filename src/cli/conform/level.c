@@ -78,9 +78,7 @@ void level_read_formats(const struct log_check *c) {
 
 /* Accepts every line, and counts the first that has a level. It also records that, since the
  * event may have no successor. */
-static bool read_line(void *check, struct line_cursor *cursor, const char *text, bool is_whole,
-                      uint32_t statement) {
-  (void)text, (void)is_whole, (void)statement;
+static bool read_line(void *check, struct line_cursor *cursor, const char *, bool, uint32_t) {
   const struct log_check *c = check;
   cursor->count = c->runs->lines.latest.needs_ignored;
   if (c->runs->exploration.is_auditing)
@@ -101,8 +99,7 @@ static bool has_printed_level(void *check) {
   return c->level->answer == LEVEL_PRINTED;
 }
 
-static bool end_search(void *check, const struct search_trail *path) {
-  (void)check, (void)path;
+static bool end_search(void *, const struct search_trail *) {
   return false;
 }
 

@@ -43,7 +43,7 @@ struct explanation {
   struct waiting {
     struct ts_blocked blocked; /* without a sentence until the process was seen there */
     bool is_executed;
-  } * waiting; /* by action */
+  } *waiting; /* by action */
   uint32_t max_distance;
   uint64_t traced;
 };

@@ -30,7 +30,7 @@ struct spool {
     struct page_place {
       uint32_t first, size; /* its first line, and the length of its `bytes` */
       uint64_t offset;      /* in the file */
-    } * at;
+    } *at;
     uint32_t n, capacity;
   } pages;
   uint32_t n_lines, n_written; /* the latter counts pages */
@@ -75,7 +75,7 @@ static void write_next_page(struct spool *s) {
   assert(p->number == s->n_written);
   s->pages.at[s->n_written++].offset = s->file.size;
   if (disk_append(&s->file, p->start, sizeof p->start))
-    disk_append(&s->file, p->bytes.at, p->bytes.length);
+    (void)disk_append(&s->file, p->bytes.at, p->bytes.length); /* the file keeps its error */
   check_disk(s);
 }
 

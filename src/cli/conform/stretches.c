@@ -62,9 +62,8 @@ static bool is_large(const struct sweeping *s) {
 }
 
 /* The restriction's `is_last`: the states of the next stretch are not expanded. */
-static bool is_beyond(const void *sweeping, const uint8_t *state, uint32_t length) {
+static bool is_beyond(const void *sweeping, const uint8_t *state, uint32_t) {
   const struct sweeping *s = sweeping;
-  (void)length;
   return runs_position_in(s->check->runs, state).count >= s->end_count;
 }
 

@@ -37,7 +37,7 @@ struct cover_run {
   struct {
     struct cover_hit {
       uint32_t goal, n_events; /* by then */
-    } * at;                    /* the first of each goal, in their order */
+    } *at;                     /* the first of each goal, in their order */
     uint32_t n, capacity;
   } hits;
   struct line_position position;

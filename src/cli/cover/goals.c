@@ -46,11 +46,9 @@ void cover_meet_unfinished(struct cover *c, struct line_position at) {
     meet_line(c, text);
 }
 
-static bool read_line(void *cover, struct line_cursor *at, const char *text, bool is_whole,
-                      uint32_t statement) {
+static bool read_line(void *cover, struct line_cursor *, const char *text, bool is_whole,
+                      uint32_t) {
   struct cover *c = cover;
-  (void)at;
-  (void)statement;
   if (is_whole && (c->active != NULL || c->line_use != COVER_IGNORE_LINES))
     meet_line(c, text);
   else

@@ -375,9 +375,8 @@ static void launch(struct adapter *a) {
   json_decref(request);
 }
 
-int command_dap(const struct options *o) {
+int command_dap(const struct options *) {
   struct adapter a = {.view = {.first_line = 1, .first_column = 1}};
-  (void)o;
   if (!rpc_open_standard(&a.rpc) || !capture_open(&a.messages))
     return EXIT_INCONCLUSIVE;
   a.breakpoints = json_object();

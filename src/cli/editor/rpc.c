@@ -143,7 +143,7 @@ void rpc_send(const struct rpc *w, json_t *message) {
     return;
   snprintf(header, sizeof header, "%s %zu\r\n\r\n", length_key, strlen(body));
   if (file_write(w->out, header, strlen(header)))
-    file_write(w->out, body, strlen(body));
+    (void)file_write(w->out, body, strlen(body)); /* no client is left to tell */
   free(body);
 }
 

@@ -247,8 +247,7 @@ void workspace_only_read(struct workspace_command *c) {
 
 static atomic_bool is_late;
 
-static void on_alarm(int number) {
-  (void)number;
+static void on_alarm(int) {
   atomic_store(&is_late, true);
 }
 

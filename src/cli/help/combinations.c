@@ -85,7 +85,7 @@ static void add_values(struct table *t, uint32_t dim) {
 /* ---- trying every combination ---- */
 
 static void judge_words(struct arena *arena, const char *words, struct methods_judged *judged) {
-  char *argv[MAX_WORDS + 1] = {(char *)(uintptr_t) "cairn", (char *)(uintptr_t) "check"};
+  char *argv[MAX_WORDS + 1] = {(char *)(uintptr_t)"cairn", (char *)(uintptr_t)"check"};
   char *text = arena_printf(arena, "%s model", words), *rest = NULL;
   int argc = 2;
   for (char *word = strtok_r(text, " ", &rest); word != NULL && argc < (int)MAX_WORDS;

@@ -79,7 +79,7 @@ struct scores {
   struct score {
     const char *property;
     uint32_t noticed;
-  } * at;
+  } *at;
   uint32_t n, capacity;
 };
 

@@ -65,11 +65,10 @@ static const struct ts_shape *model_of(const struct outcome *outcome) {
   return outcome->system != NULL ? outcome->system : outcome->shape;
 }
 
-static void describe_model(const struct child *child, struct driver *d, FILE *const *text) {
+static void describe_model(const struct child *, struct driver *d, FILE *const *text) {
   const struct outcome *outcome = driver_result(d)->outcome;
   const struct ts_shape *shape = model_of(outcome);
   FILE *out = text[CHILD_PROPERTIES];
-  (void)child;
   if (outcome->verdict != OUTCOME_VERIFIED) {
     driver_print(d, text[CHILD_REPORT]);
     return;

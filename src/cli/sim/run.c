@@ -18,7 +18,7 @@ static bool reserve_state(struct sim *s) {
   uint64_t new = s->capacity == 0 ? 64 : 2 * s->capacity;
   size_t stride = s->events.expand.batch.stride;
   void *states = budget_realloc(s->loaded.budget, BUDGET_OTHER, s->states, s->capacity * stride,
-                                new *stride);
+                                new * stride);
   if (states == NULL)
     return false;
   s->states = states;

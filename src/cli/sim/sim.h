@@ -50,7 +50,7 @@ struct sim {
   struct sim_entry {
     uint32_t length;
     uint32_t holder; /* the process that is inside an atomic sequence (events.h) */
-  } * entry;         /* one for each row */
+  } *entry;          /* one for each row */
   uint64_t n, capacity;
   uint64_t n_steps; /* steps so far */
   uint64_t seed, random;

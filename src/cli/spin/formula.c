@@ -90,10 +90,7 @@ const struct source *spin_read_formula(struct spin *s) {
 }
 
 /* The expressions are parsed and numbered later, with the model. */
-static bool accept_atom(void *context, struct diag *diag, struct span span, uint32_t *number) {
-  (void)context;
-  (void)diag;
-  (void)span;
+static bool accept_atom(void *, struct diag *, struct span, uint32_t *number) {
   *number = 0;
   return true;
 }

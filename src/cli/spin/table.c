@@ -229,10 +229,10 @@ static bool is_listed(const struct spin_flag *f, enum spin_setting kind) {
 /* Prints the flags with the setting `kind`; SPIN_SETTINGS stands for the translated ones. */
 static void print_group(FILE *out, const char *program, const struct spin_flag *table,
                         enum spin_setting kind, const char *title) {
-  static const char *const argument[] = {
-      [FORM_NUMBER] = "N",       [FORM_LOOSE_NUMBER] = "N", [FORM_MAYBE_NUMBER] = "[N]",
-      [FORM_PAIR] = "[N,M]",     [FORM_TEXT] = "TEXT",      [FORM_NEXT] = " WORD",
-      [FORM_MACRO_NUMBER] = "=N"};
+  static const char *const argument[] = {[FORM_NUMBER] = "N",         [FORM_LOOSE_NUMBER] = "N",
+                                         [FORM_MAYBE_NUMBER] = "[N]", [FORM_PAIR] = "[N,M]",
+                                         [FORM_TEXT] = "TEXT",        [FORM_NEXT] = " WORD",
+                                         [FORM_MACRO_NUMBER] = "=N"};
   size_t column = 0;
   for (const struct spin_flag *f = table; f->names != NULL; f++) {
     const char *suffix = argument[f->form] == NULL ? "" : argument[f->form];

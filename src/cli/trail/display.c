@@ -147,8 +147,8 @@ static void write_svg(void *context, FILE *out) {
 
 /* Sets s->filter if an option asks for one. False after a message. */
 static bool read_filter(struct printer *s) {
-  static const enum option option[] = {
-      [FILTER_PROCESS] = OPTION_PROCESS, [FILTER_VARIABLE] = OPTION_VARIABLE};
+  static const enum option option[] = {[FILTER_PROCESS] = OPTION_PROCESS,
+                                       [FILTER_VARIABLE] = OPTION_VARIABLE};
   struct loaded *l = s->run->loaded;
   const struct option_value *v = s->o->value;
   struct filter *filter = ARENA_NEW(l->arena, struct filter);

@@ -57,8 +57,7 @@ static struct ts_field field_of(const struct ir_expr *x) {
       .n_values = type->n_values, .values = type->values, .is_channel = type->is_channel};
 }
 
-static bool is_c(const struct ir_expr *x, const void *context) {
-  (void)context;
+static bool is_c(const struct ir_expr *x, const void *) {
   return x->kind == IR_C_EXPR;
 }
 

@@ -99,9 +99,7 @@ static inline uint64_t attempt_ticks(uint64_t cost) {
 }
 
 /* The progress callback of a search that shows none. */
-static inline bool attempt_is_uninterrupted(void *context, const struct search_stats *stats) {
-  (void)context;
-  (void)stats;
+static inline bool attempt_is_uninterrupted(void *, const struct search_stats *) {
   return !clock_stop_requested();
 }
 

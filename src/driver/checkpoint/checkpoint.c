@@ -496,7 +496,7 @@ void checkpoint_skip_search(struct checkpoint *c, bool has_search) {
   if (has_search)
     sink_skip_rest(c->sink);
   else
-    sink_commit(c->sink);
+    (void)sink_commit(c->sink); /* all that is used has been read and verified */
   if (has_search && sink_is_ok(c->sink))
     checkpoint_preserve(c, "an explicit search");
   report_distrust(c);

@@ -163,7 +163,7 @@ static uint64_t credit_of(const struct plan *plan, const struct attempt *a, uint
   const uint32_t threads =
       a->search.parallel.partitions > 0 ? a->search.parallel.partitions : 1;
   const uint64_t tasks = a->role == ATTEMPT_ASIDE ? plan->n_tasks
-                         : a->joint != NULL       ? a->joint->joint->n
+                         : a->joint != NULL ? a->joint->joint->n
                                             : 1 + (uint64_t)__builtin_popcountll(a->riders.all);
   const uint64_t cost =
       base * tasks / plan->n_tasks +

@@ -127,9 +127,8 @@ struct future {
 };
 
 /* Replaces the net's function for the initial state. */
-static uint32_t start_later(const struct ts *ts, uint32_t which, uint8_t *row) {
+static uint32_t start_later(const struct ts *ts, uint32_t, uint8_t *row) {
   const struct future *f = ts->self;
-  (void)which;
   memcpy(row, f->start, ts->shape->max_bytes);
   return ts->shape->max_bytes;
 }

@@ -44,10 +44,8 @@ static void begin_block(const void *visitor, void *block) {
 }
 
 /* Records a marking in a block. True if that decided a query, or none is left open. */
-static bool visit_block(const void *visitor, void *block, const uint8_t *state,
-                        uint32_t length) {
+static bool visit_block(const void *visitor, void *block, const uint8_t *state, uint32_t) {
   const struct visitor *v = visitor;
-  (void)length;
   net_survey_state(v->survey, block, marking_of(v, state));
   return v->queries != NULL && net_queries_evaluate(v->queries, findings_in(block), state);
 }

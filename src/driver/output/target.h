@@ -63,7 +63,7 @@ struct target_batch {
   const struct target_check {
     const struct options *options; /* with a `problem`, the check reads nothing */
     const char *title;
-  } * check;
+  } *check;
   uint32_t n_checks;
 };
 
@@ -85,7 +85,7 @@ struct target_suite {
   const struct target_row {
     const char *model;
     char **argv; /* the options of its check, ended by NULL; or NULL */
-  } * row;
+  } *row;
   uint32_t n_rows;
 };
 

@@ -51,7 +51,7 @@ struct observer {
   struct observer_moves {
     struct subsets_move *at;
     uint32_t n, capacity;
-  } * log;
+  } *log;
 };
 
 enum { SPECIFICATIONS = 2 }; /* indexed by enum loaded_observed, less 1 */

@@ -46,7 +46,7 @@ struct refinement_omissions {
   struct refinement_omission {
     const char *why;
     struct ts_position position;
-  } * at;
+  } *at;
   uint32_t n, capacity;
 };
 

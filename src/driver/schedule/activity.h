@@ -99,9 +99,8 @@ void sets_start_beside(struct scheduler *);
 bool probes_come_first(const struct plan *, uint32_t task);
 
 /* The account() of a search that would get no further if it began again. */
-static inline uint64_t activity_until_ended(const struct activity_slice *slice,
+static inline uint64_t activity_until_ended(const struct activity_slice *,
                                             const struct bounded *search) {
-  (void)slice;
   return search->run.spent.has_ended ? ACTIVITY_ENDED : search->run.spent.cost;
 }
 

@@ -24,10 +24,7 @@ static bool test_state(void *containment, const struct search_visited *v) {
   return !c->has_missed;
 }
 
-static bool is_brief(void *context, const struct search_stats *stats, uint64_t work,
-                     uint64_t *due) {
-  (void)context;
-  (void)stats;
+static bool is_brief(void *, const struct search_stats *, uint64_t work, uint64_t *due) {
   *due = AUDIT_WORK;
   return work < AUDIT_WORK;
 }

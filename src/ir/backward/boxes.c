@@ -8,6 +8,7 @@
  */
 #include "ir/backward/boxes.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 /* ---- construction ---- */
@@ -125,7 +126,7 @@ static void add_intersection(struct boxes *b, uint32_t i, uint32_t k) {
 static uint64_t size_of(struct boxes *b, uint32_t i) {
   uint64_t n = 1;
   for (uint32_t s = b->box[i].first; s < b->box[i].first + b->box[i].n_sets; s++)
-    if (__builtin_mul_overflow(n, values_count(&b->set[s].values), &n))
+    if (ckd_mul(&n, n, values_count(&b->set[s].values)))
       b->full = true;
   return n;
 }
@@ -159,7 +160,7 @@ static uint64_t union_size(struct boxes *b, uint32_t first) {
   const uint32_t end = b->n;
   uint64_t states = 0;
   for (uint32_t i = first; i < end && !b->full; i++)
-    if (__builtin_add_overflow(states, size_of(b, i) - overlap_size(b, first, i), &states))
+    if (ckd_add(&states, states, size_of(b, i) - overlap_size(b, first, i)))
       b->full = true;
   return states;
 }
@@ -167,7 +168,7 @@ static uint64_t union_size(struct boxes *b, uint32_t first) {
 bool boxes_count(struct boxes *b, uint64_t *states, uint64_t *sum) {
   *sum = 0;
   for (uint32_t i = 0; i < b->n && !b->full; i++)
-    if (__builtin_add_overflow(*sum, size_of(b, i), sum))
+    if (ckd_add(sum, *sum, size_of(b, i)))
       b->full = true;
   *states = b->full ? 0 : union_size(b, 0);
   return !b->full;

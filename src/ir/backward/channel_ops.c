@@ -201,11 +201,10 @@ static void undo_receive(struct walk *w, uint32_t k, const struct ir_channel *c)
 /* For each way to undo the step, the functions above call w->undo_steps() for the earlier
  * steps, and then restore the row. If the channel's number depends on an unknown,
  * undo_enumerate() calls this again with each value of it. */
-void undo_channel_op(struct walk *w, uint32_t k, uint32_t unused) {
+void undo_channel_op(struct walk *w, uint32_t k, uint32_t) {
   const struct small_step *step = &w->steps->at[k];
   const struct ir_operation *o = step->operation;
   const struct ir_channel *c = step->channel;
-  (void)unused;
   if (c == NULL) {
     const struct ir_value number = partial_evaluate(&w->row, o->channel);
     if (!number.known) {

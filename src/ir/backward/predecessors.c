@@ -96,10 +96,9 @@ static void undo_store_to(struct walk *w, uint32_t k, uint32_t slot) {
   partial_rollback(&w->row, mark);
 }
 
-static void undo_store(struct walk *w, uint32_t k, uint32_t unused) {
+static void undo_store(struct walk *w, uint32_t k, uint32_t) {
   const struct ir_expr *target = w->steps->at[k].expr;
   const struct ir_variable *v = target->variable;
-  (void)unused;
   if (target->kind == IR_VARIABLE) {
     undo_store_to(w, k, v->first_slot);
   } else if (mentions(target->a, v)) { /* the store may have changed its own index */
@@ -116,13 +115,12 @@ static void undo_store(struct walk *w, uint32_t k, uint32_t unused) {
 
 /* Requires the step's expression to yield its temporary, if that is known. An opaque one
  * depends on more than the slots, and is left to the firing. */
-static void undo_evaluate(struct walk *w, uint32_t k, uint32_t unused) {
+static void undo_evaluate(struct walk *w, uint32_t k, uint32_t) {
   const struct small_step *step = &w->steps->at[k];
   const struct temporary *t = &w->temporary[step->temporary];
   const struct ir_value value = t->known ? partial_evaluate(&w->row, step->expr) : ir_unknown;
   uint32_t bits = ir_type_bits(step->type), slot;
   int32_t only;
-  (void)unused;
   if (!t->known || (!value.known && step->is_opaque)) {
     undo_steps(w, k);
   } else if (value.known) {

@@ -13,6 +13,7 @@
 #include "ir/model/static_value.h"
 #include "ir/step/interpreter.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 struct machine {
@@ -112,17 +113,17 @@ static bool exact_value(const struct machine *m, const struct ir_expr *x,
                         const struct ir_type *target, int64_t *value) {
   int64_t a = 0, b = 0;
   if (x->kind == IR_NEG)
-    return exact_value(m, x->a, target, &a) && !__builtin_sub_overflow(b, a, value);
+    return exact_value(m, x->a, target, &a) && !ckd_sub(value, b, a);
   if (x->kind == IR_SHL)
     return exact_value(m, x->a, target, &a) &&
-           !__builtin_mul_overflow(a, INT64_C(1) << (evaluate(&m->e, x->b).value & 31), value);
+           !ckd_mul(value, a, INT64_C(1) << (evaluate(&m->e, x->b).value & 31));
   if (x->kind != IR_ADD && x->kind != IR_SUB && x->kind != IR_MUL)
     return exact_operand(m, x, target, value);
   if (!exact_value(m, x->a, target, &a) || !exact_value(m, x->b, target, &b))
     return false;
-  return x->kind == IR_ADD   ? !__builtin_add_overflow(a, b, value)
-         : x->kind == IR_SUB ? !__builtin_sub_overflow(a, b, value)
-                             : !__builtin_mul_overflow(a, b, value);
+  return x->kind == IR_ADD   ? !ckd_add(value, a, b)
+         : x->kind == IR_SUB ? !ckd_sub(value, a, b)
+                             : !ckd_mul(value, a, b);
 }
 
 static int64_t truncated(int64_t value, const struct ir_type *type) {

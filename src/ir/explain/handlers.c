@@ -57,8 +57,7 @@ static bool mark_loops(struct edge_index *g) {
   return fine;
 }
 
-static bool is_shared(const struct ir_expr *e, const void *unused) {
-  (void)unused;
+static bool is_shared(const struct ir_expr *e, const void *) {
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
     return e->variable->owner == NULL && !e->variable->is_const && !e->variable->is_internal;
   return ir_is_special(e->kind) && e->kind != IR_CHECKED && e->kind != IR_SELF;

@@ -41,7 +41,7 @@ struct walk {
   struct tracked {
     struct ir_variable *variable;
     const struct spawn_global *global; /* NULL for a local */
-  } * tracked;                         /* the variables whose values are followed */
+  } *tracked;                          /* the variables whose values are followed */
   uint32_t n_tracked, max_nodes;
   const struct spawn_globals *globals;
   struct {

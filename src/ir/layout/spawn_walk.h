@@ -46,7 +46,7 @@ struct spawns {
     bool *may_be;               /* by template: this `run` may start it */
     struct ir_value **argument; /* by template: the arguments, where they are constant */
     struct ir_range **range;    /* by template: bounds on the arguments */
-  } * run; /* the k-th `run` of a path, for k < IR_MAX_LIVE; may_be is NULL if none */
+  } *run; /* the k-th `run` of a path, for k < IR_MAX_LIVE; may_be is NULL if none */
   uint32_t *max_instances; /* by template: how many of its instances one process may run */
 };
 

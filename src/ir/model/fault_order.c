@@ -120,8 +120,7 @@ static void rendezvous_receive(struct ir_faults *f, const struct visited_step *s
   execution(f, s, NULL);
 }
 
-static bool is_untestable(const struct ir_expr *x, const void *unused) {
-  (void)unused;
+static bool is_untestable(const struct ir_expr *x, const void *) {
   return x->kind == IR_C_EXPR || x->kind == IR_ENABLED || x->kind == IR_TIMEOUT ||
          x->kind == IR_EXCLUSIVE;
 }

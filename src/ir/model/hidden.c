@@ -90,8 +90,7 @@ static uint64_t start_reads(const struct query *q, const struct ir_process *p) {
 
 /* Stricter than ir_node_may_fail(). It decides which variables are hidden, and so which states
  * stored files hold. */
-static bool node_may_fail(const struct ir_expr *e, const void *none) {
-  (void)none;
+static bool node_may_fail(const struct ir_expr *e, const void *) {
   return e->kind != IR_CONST && e->kind != IR_VARIABLE && !ir_is_total(e->kind);
 }
 

@@ -23,7 +23,7 @@ struct ir_range ir_type_range(const struct ir_type *type) {
   if (!type)
     return full_range;
   if (type->is_signed)
-    return (struct ir_range){(int32_t) - (INT64_C(1) << (type->bits - 1)),
+    return (struct ir_range){(int32_t)-(INT64_C(1) << (type->bits - 1)),
                              (int32_t)((INT64_C(1) << (type->bits - 1)) - 1)};
   if (type->bits >= 32)
     return full_range;
@@ -307,8 +307,7 @@ bool ir_node_may_fail(const struct ir_expr *e) {
   }
 }
 
-static bool node_may_fail(const struct ir_expr *e, const void *unused) {
-  (void)unused;
+static bool node_may_fail(const struct ir_expr *e, const void *) {
   return ir_node_may_fail(e);
 }
 

@@ -20,8 +20,7 @@ uint32_t ir_start_cell_of(const struct ir_starts *s, const struct ir_variable *v
   return TS_NONE;
 }
 
-static bool may_be_chosen(const struct ir_expr *e, const void *unused) {
-  (void)unused;
+static bool may_be_chosen(const struct ir_expr *e, const void *) {
   if (e->kind == IR_VARIABLE || e->kind == IR_ELEMENT)
     return e->variable->is_chosen;
   return ir_is_special(e->kind) && e->kind != IR_SELF && e->kind != IR_CHECKED &&

@@ -206,8 +206,7 @@ static void mark_leaf(void *context, struct ir_expr *e) {
   }
 }
 
-static bool is_remote(const struct ir_expr *e, const void *unused) {
-  (void)unused;
+static bool is_remote(const struct ir_expr *e, const void *) {
   return e->kind == IR_FOREIGN;
 }
 

@@ -168,8 +168,7 @@ static void add_hidden(struct step_model *s) {
   s->hidden = hidden;
 }
 
-static bool is_enabled(const struct ir_expr *x, const void *unused) {
-  (void)unused;
+static bool is_enabled(const struct ir_expr *x, const void *) {
   return x->kind == IR_ENABLED;
 }
 

@@ -72,8 +72,7 @@ static void operate(struct machine *m, const struct ir_edge *e, struct step *s) 
 
 /* `timeout` may be true in the first edge of a sequence, but not in the others. A poll would
  * not see the messages that the step has sent. */
-static bool is_opaque(const struct ir_expr *e, const void *unused) {
-  (void)unused;
+static bool is_opaque(const struct ir_expr *e, const void *) {
   return e->kind == IR_TIMEOUT || e->kind == IR_POLL || e->kind == IR_MESSAGE;
 }
 

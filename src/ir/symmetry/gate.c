@@ -302,8 +302,7 @@ static void refuse_urgent_removals(struct network *n) {
                      n->actor[i].process->span);
 }
 
-static bool is_beyond_variables(const struct ir_expr *e, const void *unused) {
-  (void)unused;
+static bool is_beyond_variables(const struct ir_expr *e, const void *) {
   return !ir_is_operator(e->kind) && e->kind != IR_CONST && e->kind != IR_VARIABLE &&
          e->kind != IR_ELEMENT && e->kind != IR_CHECKED && e->kind != IR_SELF;
 }

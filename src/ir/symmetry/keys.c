@@ -86,7 +86,7 @@ static void find_roles(struct keys *k) {
     k->parent[i] = i;
   for (uint32_t i = 0; i < k->group->class.n; i++)
     for (uint32_t j = 0; j < n_generators(&k->group->class.at[i]); j++)
-      unite_pairs(k, &k->out->class[i], j, k -> group -> class.at[i].map[j]);
+      unite_pairs(k, &k->out->class[i], j, k->group->class.at[i].map[j]);
 }
 
 /* Appends the roles of one class in a fact. The most common one is left out, except
@@ -116,7 +116,7 @@ static void add_class_roles(struct keys *k, const struct ts_class *c, uint32_t f
 static void add_roles(struct keys *k, uint32_t vertex) {
   for (uint32_t i = 0; vertex != TS_NONE && k->fact[vertex] != TS_NONE && i < k->out->n_classes;
        i++)
-    add_class_roles(k, &k->out->class[i], k -> fact[vertex] * k -> out -> n_members);
+    add_class_roles(k, &k->out->class[i], k->fact[vertex] * k->out->n_members);
 }
 
 /* ---- features ---- */

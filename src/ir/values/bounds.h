@@ -26,7 +26,7 @@ struct bounds {
   struct {
     uint32_t *at;
     uint32_t n, capacity;
-  } * own; /* [process]: see bounds_own() */
+  } *own; /* [process]: see bounds_own() */
 };
 
 /* The range of slots that a variable or element may denote, given the values of its index. */

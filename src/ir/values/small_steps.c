@@ -8,8 +8,7 @@ struct small_step *step_builder_add(struct step_builder *m, enum small_step_kind
   return step;
 }
 
-static bool part_may_fail(const struct ir_expr *e, const void *none) {
-  (void)none;
+static bool part_may_fail(const struct ir_expr *e, const void *) {
   return !ir_is_special(e->kind) && ir_node_may_fail(e);
 }
 

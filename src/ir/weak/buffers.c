@@ -22,7 +22,7 @@ struct pending {
   struct pending_cell {
     uint32_t n;
     struct span origin; /* the stores' statement; the variable's span if there may be several */
-  } * cell;
+  } *cell;
 };
 
 /* The queues of one variable's cells. Each member has the shape of that variable. */

@@ -258,8 +258,7 @@ bool weak_is_own_element(const struct ir_expr *reference) {
   return index != NULL && index->kind == IR_SELF;
 }
 
-static bool tests_process(const struct ir_expr *x, const void *unused) {
-  (void)unused;
+static bool tests_process(const struct ir_expr *x, const void *) {
   return x->kind == IR_AT || x->kind == IR_LOCATED || x->kind == IR_NUMBER ||
          x->kind == IR_ALIVE;
 }

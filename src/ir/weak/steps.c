@@ -26,8 +26,7 @@ static bool is_contended(const struct weak *w, const struct weak_process *p,
   return w->global[v].n_writers > (p->writes[v] ? 1u : 0u);
 }
 
-static bool depends_on_process(const struct ir_expr *x, const void *unused) {
-  (void)unused;
+static bool depends_on_process(const struct ir_expr *x, const void *) {
   return x->kind != IR_CONST && x->kind != IR_CHECKED && !ir_is_operator(x->kind) &&
          weak_global_of(x) == TS_NONE;
 }

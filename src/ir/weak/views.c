@@ -171,8 +171,7 @@ static void fence(const struct views *v, struct weak_builder *e) {
   copy_view(v, e, fence_row(v), v->process->is_direct ? NULL : own_row(v));
 }
 
-static bool is_test_of_channel(const struct ir_expr *x, const void *unused) {
-  (void)unused;
+static bool is_test_of_channel(const struct ir_expr *x, const void *) {
   return x->kind == IR_LENGTH || x->kind == IR_FREE_SPACE || x->kind == IR_POLL;
 }
 

@@ -158,11 +158,8 @@ static void add_hash(struct c_reader *r, const struct source *source) {
   r->claims.hash = XXH3_64bits_withSeed(source->text, source->length, r->claims.hash);
 }
 
-static bool add_atom(void *context, struct diag *diag, const struct source *text,
-                     struct span span) {
+static bool add_atom(void *context, struct diag *, const struct source *text, struct span) {
   struct c_reader *r = context;
-  (void)diag;
-  (void)span;
   *ARENA_PUSH(r->arena, &r->texts) = text;
   r->properties.n_atoms++;
   return true;

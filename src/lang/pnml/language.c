@@ -26,10 +26,8 @@ struct atom_reader {
   } atoms;
 };
 
-static bool add_atom(void *context, struct diag *diag, const struct source *text,
-                     struct span span) {
+static bool add_atom(void *context, struct diag *diag, const struct source *text, struct span) {
   struct atom_reader *r = context;
-  (void)span;
   struct diag *own = r->scope->diag;
   r->scope->diag = diag;
   const struct net_term *term = net_scope_parse(r->scope, text);

@@ -6,6 +6,7 @@
  */
 #include "lang/pnml/reader.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 /* The maximum number of rows in an inscription. */
@@ -186,7 +187,7 @@ static bool multiply(const struct term_reader *t, const struct xml_node *node,
   for (uint32_t i = 0; i < left->n; i++)
     for (uint32_t k = 0; k < right->n; k++) {
       int64_t count = 0;
-      if (__builtin_mul_overflow(left->at[i].count, right->at[k].count, &count))
+      if (ckd_mul(&count, left->at[i].count, right->at[k].count))
         return reader_fail(t->r, node, "the numbers of tokens are too large");
       struct symmetric_row *row = add_row(t, &product, count);
       memcpy(row->cell, left->at[i].cell, a * sizeof *row->cell);
@@ -252,7 +253,7 @@ static bool add_sum(const struct term_reader *t, const struct xml_node *node,
   bool fits = part->sort == NULL || part->sort->n_cells == sum->sort->n_cells;
   for (uint32_t i = 0; fits && i < part->n; i++) {
     int64_t count = 0;
-    if (__builtin_mul_overflow(part->at[i].count, times, &count) || count > TERMS_TOKENS ||
+    if (ckd_mul(&count, part->at[i].count, times) || count > TERMS_TOKENS ||
         count < -TERMS_TOKENS || sum->n >= TERMS_ROWS)
       return reader_fail(t->r, node, "there are too many tokens");
     struct symmetric_row *row = add_row(t, sum, count);

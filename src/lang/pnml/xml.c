@@ -180,11 +180,10 @@ static void enter_tool(struct reader *r, const struct xml_node *node) {
   r->tool_end = MIN_OF(end, XML_MAX_DEPTH);
 }
 
-static void start_element(void *context, const xmlChar *name, const xmlChar *prefix,
-                          const xmlChar *space, int n_spaces, const xmlChar **spaces, int n,
-                          int n_defaults, const xmlChar **attribute) {
+static void start_element(void *context, const xmlChar *name, const xmlChar *,
+                          const xmlChar *space, int, const xmlChar **, int n, int,
+                          const xmlChar **attribute) {
   struct reader *r = context;
-  (void)prefix, (void)n_spaces, (void)spaces, (void)n_defaults;
   if (r->failed)
     return;
   keep_text(r);
@@ -214,10 +213,8 @@ static void start_element(void *context, const xmlChar *name, const xmlChar *pre
   r->level[r->depth++] = (struct level){node, &node->child};
 }
 
-static void end_element(void *context, const xmlChar *name, const xmlChar *prefix,
-                        const xmlChar *space) {
+static void end_element(void *context, const xmlChar *, const xmlChar *, const xmlChar *) {
   struct reader *r = context;
-  (void)name, (void)prefix, (void)space;
   if (r->failed)
     return;
   keep_text(r);
@@ -231,17 +228,15 @@ static void end_element(void *context, const xmlChar *name, const xmlChar *prefi
 
 /* ---- errors ---- */
 
-static void refuse_entity(void *context, const xmlChar *name, int type, const xmlChar *public,
-                          const xmlChar *system, xmlChar *content) {
+static void refuse_entity(void *context, const xmlChar *, int, const xmlChar *, const xmlChar *,
+                          xmlChar *) {
   struct reader *r = context;
-  (void)name, (void)type, (void)public, (void)system, (void)content;
   fail_at(r, offset_now(r),
           "the text declares an entity, which is not supported: replace it with its value");
 }
 
 /* XML's predefined entities are resolved without this callback. */
-static xmlEntityPtr no_entity(void *context, const xmlChar *name) {
-  (void)context, (void)name;
+static xmlEntityPtr no_entity(void *, const xmlChar *) {
   return NULL;
 }
 
@@ -286,8 +281,7 @@ static int read_input(void *context, char *buffer, int length) {
   return (int)n;
 }
 
-static int close_input(void *context) {
-  (void)context;
+static int close_input(void *) {
   return 0;
 }
 

@@ -24,9 +24,8 @@ bool instant_exists(void) {
   return false;
 }
 
-bool instant_build(const struct unit *unit, struct budget *budget, struct instant_code *out,
+bool instant_build(const struct unit *, struct budget *budget, struct instant_code *out,
                    struct reason *why) {
-  (void)unit;
   instant_free(out, budget);
   text_puts(&why->text, "this build of Cairn has no built-in compiler");
   return false;
@@ -35,8 +34,7 @@ bool instant_build(const struct unit *unit, struct budget *budget, struct instan
 void instant_retire(void) {
 }
 
-void instant_free(struct instant_code *code, struct budget *budget) {
-  (void)budget;
+void instant_free(struct instant_code *code, struct budget *) {
   *code = (struct instant_code){0};
 }
 #else

@@ -40,8 +40,7 @@ const char *users_folder(struct arena *arena, const char *path) {
 
 /* ---- compiling ---- */
 
-static bool stop(void *context, double seconds) {
-  (void)context;
+static bool stop(void *, double seconds) {
   double until = clock_real() + seconds;
   const struct timespec nap = {.tv_nsec = 2000000};
   while (clock_real() < until && !clock_stop_requested())

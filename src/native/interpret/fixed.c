@@ -33,11 +33,10 @@ static bool is_committed(struct interpreter *in, const struct step_process *p) {
   return (p->process->location[step_location(in, p)].flags & IR_COMMITTED) != 0;
 }
 
-int32_t interpret_interleaved(const struct ts *ts, const uint8_t *state, uint32_t length,
+int32_t interpret_interleaved(const struct ts *ts, const uint8_t *state, uint32_t,
                               struct ts_event *cursor, const uint64_t *skip,
                               struct ts_batch *out) {
   struct view v;
-  (void)length;
   view_open(&v, ts->self, state);
   v.log.truncated = out->truncated;
   const struct step_model *m = v.in.m;
@@ -115,8 +114,7 @@ struct common_step {
   uint32_t mover, *writer; /* a process, from 1; by cell, the one that has assigned it, or 0 */
 };
 
-static bool any_effect(struct interpreter *in, const struct ir_effect *effect) {
-  (void)in, (void)effect;
+static bool any_effect(struct interpreter *, const struct ir_effect *) {
   return true;
 }
 
@@ -144,14 +142,13 @@ static uint32_t combine(struct common_step *c, struct view *before, uint32_t cho
   return view_take_fault(&c->own);
 }
 
-int32_t interpret_synchronous(const struct ts *ts, const uint8_t *state, uint32_t length,
+int32_t interpret_synchronous(const struct ts *ts, const uint8_t *state, uint32_t,
                               struct ts_event *cursor, const uint64_t *skip,
                               struct ts_batch *out) {
   static const struct step_watcher sharing = {.effect = any_effect, .store = share_store};
   const uint32_t action = ts->shape->n_actions - 1;
   struct common_step c = {.writer = __builtin_alloca(ts->shape->n_slots * sizeof *c.writer)};
   struct view before;
-  (void)length;
   if (cursor->action > action || (skip != NULL && bits_test(skip, action)))
     return TS_DONE;
   view_open(&before, ts->self, state);
@@ -172,10 +169,9 @@ int32_t interpret_synchronous(const struct ts *ts, const uint8_t *state, uint32_
   return TS_DONE;
 }
 
-uint32_t interpret_steps(const struct ts *ts, const uint8_t *state, uint32_t length,
+uint32_t interpret_steps(const struct ts *ts, const uint8_t *state, uint32_t,
                          struct ts_event event, uint32_t *action, uint32_t capacity) {
   struct view v;
-  (void)length;
   view_open(&v, ts->self, state);
   uint32_t total = count_combinations(&v.in);
   if (v.in.has_failed || event.action != ts->shape->n_actions - 1 || event.choice >= total)

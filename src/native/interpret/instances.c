@@ -23,7 +23,7 @@ static const struct interpreted *code_of(const struct run *);
 #define FIRST_SLOT     (MODEL->slot[0].component)
 #define LIVE(row)      (MODEL->live_varies ? (row)[MODEL->live_offset] : MODEL->n_active)
 #define LENGTH_NOW     (run->length)
-#define ROW(n)         (run->rows + (n)*run->stride)
+#define ROW(n)         (run->rows + (n) * run->stride)
 #define COPY(to, from) memcpy((to), (from), STRIDE)
 #define CLEAR(row)     view_clear_hidden(code_of(run)->m, (row))
 #define FIELDS         1 /* messages and resets are in struct call */
@@ -414,11 +414,10 @@ static void open_call(struct call *call, const struct ts *ts, const uint8_t *sta
                            .checks = guide != NULL && guide->is_alone ? CHECK_PATH : 0};
 }
 
-int32_t interpret_instances(const struct ts *ts, const uint8_t *state, uint32_t length,
+int32_t interpret_instances(const struct ts *ts, const uint8_t *state, uint32_t,
                             struct ts_event *cursor, const uint64_t *skip,
                             struct ts_batch *out) {
   struct call call;
-  (void)length;
   open_call(&call, ts, state, cursor, skip, out);
   if (call.code->failed_start == 0)
     look(&call.run, state);
@@ -426,11 +425,10 @@ int32_t interpret_instances(const struct ts *ts, const uint8_t *state, uint32_t 
 }
 
 /* A state whose only sequences never end is no deadlock. */
-int32_t interpret_ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
+int32_t interpret_ends(const struct ts *ts, const uint8_t *state, uint32_t) {
   struct ts_event cursor = {0, 0};
   struct ts_batch none = {0};
   struct call call;
-  (void)length;
   open_call(&call, ts, state, &cursor, NULL, &none);
   if (call.code->failed_start > 0)
     return 1;

@@ -66,12 +66,11 @@ static void initial_cuts(const struct ts *ts, uint64_t *truncated) {
 
 /* ---- properties ---- */
 
-static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t length,
-                         uint32_t from, uint32_t *fault) {
+static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t, uint32_t from,
+                         uint32_t *fault) {
   const struct interpreted *code = ts->self;
   const struct ir_model *model = code->m->model;
   struct view v;
-  (void)length;
   *fault = from == 0 && code->failed_start > 0 ? code->failed_start - 1 : TS_NONE;
   if (*fault != TS_NONE)
     return 0;
@@ -84,11 +83,10 @@ static uint32_t violated(const struct ts *ts, const uint8_t *state, uint32_t len
   return model->n_properties;
 }
 
-static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t length,
-                       uint32_t first, uint32_t n, uint32_t *fault) {
+static uint64_t letter(const struct ts *ts, const uint8_t *state, uint32_t, uint32_t first,
+                       uint32_t n, uint32_t *fault) {
   struct view v;
   uint64_t found = 0;
-  (void)length;
   view_open(&v, ts->self, state);
   *fault = TS_NONE;
   for (uint32_t i = 0; i < n; i++) {
@@ -112,19 +110,16 @@ static int32_t allows(const struct ts *ts, const uint8_t *before, const uint8_t 
   return holds && *fault == TS_NONE;
 }
 
-static uint32_t change(const struct ts *ts, uint8_t *state, uint32_t length, uint32_t which) {
+static uint32_t change(const struct ts *ts, uint8_t *state, uint32_t, uint32_t which) {
   struct view v;
-  (void)length;
   view_open(&v, ts->self, state);
   const struct ir_change *c = &v.in.m->model->changes.at[which];
   step_effects(&v.in, c->effect, c->n_effects);
   return view_take_fault(&v);
 }
 
-static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t length,
-                       uint32_t which) {
+static int32_t measure(const struct ts *ts, const uint8_t *state, uint32_t, uint32_t which) {
   struct view v;
-  (void)length;
   view_open(&v, ts->self, state);
   const int32_t value = step_value(&v.in, v.in.m->model->measure[which].value);
   return v.in.has_failed ? 0 : value;

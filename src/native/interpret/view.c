@@ -46,9 +46,8 @@ static void write_cell(struct stepper_path *path, uint32_t cell, int32_t value) 
     v->length = length_of(v->in.m, v->row);
 }
 
-static void execute(struct stepper_path *path, uint32_t action, uint32_t statement) {
+static void execute(struct stepper_path *path, uint32_t, uint32_t statement) {
   const struct view *v = (const struct view *)path;
-  (void)action;
   if (v->reached != NULL)
     v->reached[statement] = 1;
 }

@@ -223,7 +223,7 @@ const uint32_t *equation_counts(const struct equation *e, uint32_t term) {
 }
 
 uint32_t equation_count_traps(const struct equation *e) {
-  return (uint32_t) * (const uint64_t *)e->solver.shared;
+  return (uint32_t)*(const uint64_t *)e->solver.shared;
 }
 
 const uint64_t *equation_trap(const struct equation *e, uint32_t i) {

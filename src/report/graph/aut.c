@@ -31,9 +31,9 @@ static void aut_initial(const struct state_graph *g, uint64_t state) {
             (unsigned long long)state);
 }
 
-static void aut_state(const struct state_graph *g, uint64_t number, const uint8_t *state,
-                      uint32_t length, enum graph_state kind) {
-  (void)g, (void)number, (void)state, (void)length, (void)kind; /* AUT has only edges */
+/* AUT has only edges. */
+static void aut_state(const struct state_graph *, uint64_t, const uint8_t *, uint32_t,
+                      enum graph_state) {
 }
 
 /* Returns the end of the digits. fprintf() would take a third of the time for a graph. */
@@ -75,8 +75,7 @@ static void aut_edge(const struct state_graph *g, uint64_t from, const uint8_t *
   fwrite(line, 1, (size_t)(end - line), g->out);
 }
 
-static void aut_end(const struct state_graph *g) {
-  (void)g;
+static void aut_end(const struct state_graph *) {
 }
 
 const struct graph_format graph_aut = {

@@ -43,8 +43,8 @@ static const struct {
 
 /* ---- guesses ---- */
 
-static const char *const stating_option[TS_READINGS] = {
-    [TS_READ_PLAIN] = "--locked", [TS_READ_WEAK] = "--ghost"};
+static const char *const stating_option[TS_READINGS] = {[TS_READ_PLAIN] = "--locked",
+                                                        [TS_READ_WEAK] = "--ghost"};
 
 /* True if one option states both. */
 static bool is_stated_with(const struct ts_guess *a, const struct ts_guess *b) {

@@ -14,7 +14,7 @@ struct bad_step {
   struct { /* the variables that the property reads and the last step changes */
     struct bad_step_change {
       const char *name, *old, *now;
-    } * at;
+    } *at;
     uint32_t n, capacity;
   } changes;
 };

@@ -31,10 +31,9 @@ static void forget_messages(struct tracer *t) {
 }
 
 static void note_transfer(void *context, uint32_t inner, const struct ts_transfer *transfer,
-                          const int32_t *value) {
+                          const int32_t *) {
   struct tracer *t = context;
   const uint32_t at = transfer->position;
-  (void)value;
   if (transfer->channel == TS_NONE) {
     forget_messages(t);
     return;
@@ -85,9 +84,8 @@ static void note_flow(void *context, uint32_t inner, const struct ts_flow *flow)
 }
 
 /* The start of a process writes slots without a flow, and embedded C may write any. */
-static void note_deed(void *context, uint32_t inner, enum ts_deed deed, uint32_t slot) {
+static void note_deed(void *context, uint32_t, enum ts_deed deed, uint32_t slot) {
   struct tracer *t = context;
-  (void)inner;
   if (deed == TS_OBSCURES)
     memset(t->of, 0, t->model->n_slots * sizeof *t->of);
   else if (slot != TS_NONE && slot != t->traced)

@@ -75,9 +75,9 @@ struct arc_graph { /* starts with arc_graph_init() */
 void arc_graph_init(struct arc_graph *, struct blocks *, uint32_t words, uint64_t n,
                     uint32_t scale);
 /* Allocates the sets, and puts all nodes into `set`. False if the budget is exhausted. */
-bool arc_graph_open(struct arc_graph *);
+[[nodiscard]] bool arc_graph_open(struct arc_graph *);
 void arc_graph_close(struct arc_graph *);
-bool arc_graph_serialize(struct arc_graph *, struct sink *);
+[[nodiscard]] bool arc_graph_serialize(struct arc_graph *, struct sink *);
 
 /* Nodes are written in their order, each after its arcs. Those also meet the node's `met`. */
 void arc_graph_add_arc(struct arc_graph *, uint32_t to, const uint64_t *met);

@@ -46,7 +46,7 @@ struct arc_log {
 void arc_log_init(struct arc_log *, uint32_t words);
 /* Also closes the blocks. */
 void arc_log_close(struct arc_log *);
-bool arc_log_serialize(struct arc_log *, struct sink *);
+[[nodiscard]] bool arc_log_serialize(struct arc_log *, struct sink *);
 
 /* A node follows its arcs. The goals are as for a graph. */
 void arc_log_add_arc(struct arc_log *, struct arc_name to, const uint64_t *met);
@@ -72,7 +72,7 @@ struct arc_join {
 void arc_join_init(struct arc_join *, struct arc_log *, struct arc_graph *);
 /* Frees the answers, which the last step also does. */
 void arc_join_close(struct arc_join *);
-bool arc_join_serialize(struct arc_join *, struct sink *);
+[[nodiscard]] bool arc_join_serialize(struct arc_join *, struct sink *);
 /* Joins one bucket, or writes one block of the graph. False, without doing so, if that is
  * complete. */
 bool arc_join_step(struct arc_join *);

@@ -39,7 +39,7 @@ struct elimination {
 /* The log must have a node, and stay as it is. NULL if the budget is exhausted. */
 struct elimination *elimination_open(struct arc_log *, uint32_t scale);
 void elimination_close(struct elimination *);
-bool elimination_serialize(struct elimination *, struct sink *);
+[[nodiscard]] bool elimination_serialize(struct elimination *, struct sink *);
 
 /* False if memory or the disk has failed, which voids the result. */
 static inline bool elimination_is_sound(const struct elimination *e) {
@@ -47,6 +47,6 @@ static inline bool elimination_is_sound(const struct elimination *e) {
 }
 
 /* False, without a step, if there is a result or a failure. */
-bool elimination_step(struct elimination *);
+[[nodiscard]] bool elimination_step(struct elimination *);
 
 #endif

@@ -225,11 +225,10 @@ struct collection {
   uint64_t goals, enabled;
 };
 
-static bool collect_event(void *context, uint64_t from, uint64_t to, const uint8_t *row,
+static bool collect_event(void *context, uint64_t, uint64_t to, const uint8_t *row,
                           uint32_t length, const struct ts_edge *edge) {
   struct collection *c = context;
   const struct fair_event event = fair_event(c->fair, row, length, edge->event);
-  (void)from;
   c->enabled |= event.enabled;
   if (to != REGION_NONE)
     c->goals |= event.taken;

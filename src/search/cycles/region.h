@@ -46,7 +46,7 @@ typedef bool region_visit(void *, uint64_t from, uint64_t to, const uint8_t *row
 
 /* Sets `worker` and allocates the rows; the caller fills in the other members. False if memory
  * ran out. */
-bool region_open(struct region *, struct worker *);
+[[nodiscard]] bool region_open(struct region *, struct worker *);
 void region_close(struct region *);
 
 /* Copies state i to `row`, and returns its length. The region may be stopped afterwards. */

@@ -286,9 +286,8 @@ static void check_early(struct scc *d) {
 /* The new state becomes a live state and a root. The early checks run when the number of stored
  * states is a power of two. */
 static bool entered(void *context, const struct open *top, const struct rows *rows, uint32_t i,
-                    bool *keep) {
+                    bool *) {
   struct scc *d = context;
-  (void)keep;
   while (!grow(d)) /* a migration changes the store and the refs of the rows */
     if (d->live.n + 1 >= DEAD || !worker_reclaim(d->worker))
       return false;
@@ -354,12 +353,11 @@ static bool found(void *context, const struct open *top, const struct open_range
 }
 
 /* Backtracking from a root completes its component, whose states become dead. */
-static bool left(void *context, const struct open *top) {
+static bool left(void *context, const struct open *) {
   struct scc *d = context;
   const struct store_kind *kind = d->worker->search->store_kind;
   struct root *root = &d->root[d->n_roots - 1];
   bool fine = true;
-  (void)top;
   if (d->path.at[d->path.n - 1] == root->number) {
     if (d->fair != NULL && has_cycle_with(root, d->marks)) {
       root->goals = d->surveys ? survey(d, root, root->goals) : root->goals;

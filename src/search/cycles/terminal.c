@@ -40,8 +40,7 @@ struct analysis {
   uint32_t flaw, flawed; /* the flaw to report so far, and the first state of its component */
 };
 
-static uint64_t identity(void *context, uint64_t number) {
-  (void)context;
+static uint64_t identity(void *, uint64_t number) {
   return number;
 }
 
@@ -64,10 +63,9 @@ static void visit_seen(struct analysis *a, uint32_t rank) {
   top->low = MIN_OF(rank, top->low);
 }
 
-static bool note_target(void *context, uint64_t from, uint64_t to, const uint8_t *row,
-                        uint32_t length, const struct ts_edge *edge) {
+static bool note_target(void *context, uint64_t, uint64_t to, const uint8_t *, uint32_t,
+                        const struct ts_edge *) {
   struct analysis *a = context;
-  (void)from, (void)row, (void)length, (void)edge;
   if (a->rank[to] == 0)
     return push(a, &a->targets, to);
   visit_seen(a, a->rank[to]);
@@ -199,8 +197,7 @@ static void run_terminal(struct worker *w) {
 }
 
 /* States must keep their numbers in a migration. */
-static bool keeps_number(struct worker *w, const struct engine_migrated *state) {
-  (void)w;
+static bool keeps_number(struct worker *, const struct engine_migrated *state) {
   return state->ref == state->old_ref;
 }
 

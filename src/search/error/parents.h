@@ -53,11 +53,11 @@ void parents_free(struct parents *);
 
 /* Keeps all but the latest links on this disk from now on; they cannot be saved then. False if
  * it or the budget fails, which loses nothing. */
-bool parents_spill(struct parents *, struct disk *);
+[[nodiscard]] bool parents_spill(struct parents *, struct disk *);
 
 /* Saves the links, or loads them into an empty struct. False if memory ran out or the file was
  * refused. */
-bool parents_serialize(struct parents *, struct sink *);
+[[nodiscard]] bool parents_serialize(struct parents *, struct sink *);
 
 /* Slow paths of parents_add. */
 bool parents_extend(struct parents *, uint64_t end);
@@ -65,7 +65,7 @@ bool parents_add_far(struct parents *, uint32_t nth);
 
 /* Adds the next state. Its parent must not be lower than that of the previous state. False,
  * with nothing changed, if the budget is exhausted. */
-static inline bool parents_add(struct parents *p, uint64_t parent, uint32_t nth) {
+[[nodiscard]] static inline bool parents_add(struct parents *p, uint64_t parent, uint32_t nth) {
   assert(parent >= p->last);
   uint64_t at = p->end + (parent - p->last);
   if ((at - p->first_bit >= p->capacity || p->n - p->first_nth == p->nth_capacity) &&

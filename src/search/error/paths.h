@@ -6,10 +6,10 @@
 
 /* Chooses the source of paths, unless the tree is installed as one. False if the budget is
  * exhausted. */
-bool path_source_open(struct search *);
+[[nodiscard]] bool path_source_open(struct search *);
 /* Starts to record parent links. Call it before the first state is stored. False if the budget
  * is exhausted. */
-bool path_source_keep_parents(struct search *);
+[[nodiscard]] bool path_source_keep_parents(struct search *);
 /* Passes the parent links on, frees them, and makes the store the source. False if `take` was.
  */
 bool path_source_hand_over(struct search *, store_link_taker *take, void *context);

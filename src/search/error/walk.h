@@ -12,10 +12,11 @@ static inline uint8_t *walk_row(const struct ts_batch *walk, uint32_t i) {
 }
 
 /* Allocates the batch and the two extra rows. False if the budget is exhausted. */
-bool walk_open(struct ts_batch *walk, size_t *bytes, const struct ts_shape *, struct budget *);
+[[nodiscard]] bool walk_open(struct ts_batch *walk, size_t *bytes, const struct ts_shape *,
+                             struct budget *);
 void walk_close(struct ts_batch *walk, size_t bytes, struct budget *);
 /* Allocates worker.walk early, while memory is available. False if the budget is exhausted. */
-bool worker_open_walk(struct worker *);
+[[nodiscard]] bool worker_open_walk(struct worker *);
 void worker_close_walk(struct worker *);
 
 /* Like search_walk_open(), but borrows the two extra rows of a batch, and does not mark the

@@ -21,13 +21,13 @@ struct candidates *candidates_open(struct budget *, uint32_t ref_bytes, uint64_t
 void candidates_close(struct candidates *);
 
 /* False if the budget is exhausted. */
-bool candidates_add(struct candidates *, uint32_t rank, uint64_t ref);
+[[nodiscard]] bool candidates_add(struct candidates *, uint32_t rank, uint64_t ref);
 /* Removes a candidate of the lowest rank. False if there is none. */
 bool candidates_take(struct candidates *, enum candidates_pick, uint32_t *rank, uint64_t *ref);
 uint64_t candidates_count(const struct candidates *);
 
 /* Saves the candidates, or loads them into a set that was just opened. False if memory ran out
  * or the file was refused. */
-bool candidates_serialize(struct candidates *, struct sink *);
+[[nodiscard]] bool candidates_serialize(struct candidates *, struct sink *);
 
 #endif

@@ -36,7 +36,7 @@ struct counters {
 
 /* Allocates 2^bits zeroed counters. If `bits` is 0, uses the default, limited to a sixteenth of
  * the budget. False if the budget is exhausted. */
-bool counters_open(struct counters *, uint32_t bits, struct budget *);
+[[nodiscard]] bool counters_open(struct counters *, uint32_t bits, struct budget *);
 void counters_close(struct counters *);
 static inline uint64_t counters_bytes(const struct counters *c) {
   return c->at == NULL ? 0 : UINT64_C(1) << c->bits;
@@ -70,6 +70,6 @@ static inline bool counters_is_zero(const struct counters *c, uint64_t hash) {
 
 /* Saves the counters, or loads them into ones that were just opened. Loading restores the saved
  * size, even if the budget has changed. False if memory ran out or the file was refused. */
-bool counters_serialize(struct counters *, struct sink *);
+[[nodiscard]] bool counters_serialize(struct counters *, struct sink *);
 
 #endif

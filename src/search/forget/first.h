@@ -19,7 +19,7 @@ bool first_is_needed(const struct search_options *);
 
 /* Prepares the options of both searches. They point into the struct, so it must not move. False
  * if the budget is exhausted. */
-bool first_begin(struct first *, const struct search_options *, struct budget *);
+[[nodiscard]] bool first_begin(struct first *, const struct search_options *, struct budget *);
 /* Records the first search's result, and deducts its time from the second one's limit. */
 void first_done(struct first *, const struct search_result *);
 void first_end(struct first *);

@@ -91,9 +91,7 @@ static void prefetch(const struct forget *f, const uint64_t *hash, uint32_t n) {
     prefetch_write(counters_of(f->counters, hash[i]));
 }
 
-static uint32_t bits(const struct ts_shape *shape, const struct search_options *options) {
-  (void)shape;
-  (void)options;
+static uint32_t bits(const struct ts_shape *, const struct search_options *) {
   return BITS;
 }
 

@@ -14,7 +14,7 @@ struct once {
 };
 
 /* False if the budget is exhausted; once_end() works even then. */
-bool once_begin(struct once *, const struct forget_config *);
+[[nodiscard]] bool once_begin(struct once *, const struct forget_config *);
 void once_end(struct once *);
 
 static inline uint64_t once_bits(const struct once *o, uint64_t ref) {

@@ -28,7 +28,8 @@ struct shortage {
 
 /* `once` must be initialised and must not move. False if the budget is exhausted;
  * shortage_end() works even then. Without a tree, the module does nothing. */
-bool shortage_begin(struct shortage *, const struct once *once, uint64_t counter_mask);
+[[nodiscard]] bool shortage_begin(struct shortage *, const struct once *once,
+                                  uint64_t counter_mask);
 void shortage_end(struct shortage *);
 
 /* True after the fallback to state caching. From then on, only this module deletes states. */
@@ -49,6 +50,6 @@ void shortage_note_fired(struct shortage *, uint32_t node);
 uint64_t shortage_evict(struct shortage *, uint64_t n);
 
 /* Saves or loads the module's data. False if memory ran out or the file was refused. */
-bool shortage_serialize(struct shortage *, struct sink *);
+[[nodiscard]] bool shortage_serialize(struct shortage *, struct sink *);
 
 #endif

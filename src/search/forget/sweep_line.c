@@ -203,8 +203,7 @@ static bool serialize(struct forget *f, struct sink *sink) {
   return true;
 }
 
-static uint32_t bits(const struct ts_shape *shape, const struct search_options *options) {
-  (void)shape;
+static uint32_t bits(const struct ts_shape *, const struct search_options *options) {
   return options->forget.strategy->counter_bits;
 }
 

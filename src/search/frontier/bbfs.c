@@ -7,8 +7,7 @@
  */
 #include "search/frontier/levels.h"
 
-static uint64_t width(const uint64_t *parameter, uint64_t depth) {
-  (void)depth;
+static uint64_t width(const uint64_t *parameter, uint64_t) {
   return parameter[0];
 }
 

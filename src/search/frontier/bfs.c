@@ -297,8 +297,7 @@ static bool bfs_next(struct frontier *f, struct open *open) {
   return true;
 }
 
-static bool bfs_push(struct frontier *f, const struct open *open, uint32_t from, bool done) {
-  (void)from;
+static bool bfs_push(struct frontier *f, const struct open *open, uint32_t, bool done) {
   f->partial = !done;
   if (!done) {
     f->open = *open;

@@ -234,8 +234,7 @@ static __attribute__((noinline)) void backtrack(struct frontier *f) {
     f->range = (struct open_range){.rows = &f->taken, .from = 0, .to = 0, .request = OPEN_PUT};
 }
 
-static bool dfs_ready(struct frontier *f, bool flush, struct open_range *range) {
-  (void)flush;
+static bool dfs_ready(struct frontier *f, bool, struct open_range *range) {
   if (f->phase == BACKTRACK)
     backtrack(f);
   if (f->phase != LOOKUP && f->phase != FAILED)
@@ -351,26 +350,17 @@ static uint64_t dfs_path(const struct frontier *f, struct ts_event *event) {
 
 /* The stack does not depend on the store, so a migration only invalidates the parents' refs. */
 
-static bool dfs_begin_migration(struct frontier *f, const struct store_kind *to) {
-  (void)f;
-  (void)to;
+static bool dfs_begin_migration(struct frontier *, const struct store_kind *) {
   return true;
 }
 
-static bool dfs_state_migrated(struct frontier *f, uint64_t old_ref, uint64_t ref,
-                               const uint8_t *row, uint32_t length) {
-  (void)f;
-  (void)old_ref;
-  (void)ref;
-  (void)row;
-  (void)length;
+static bool dfs_state_migrated(struct frontier *, uint64_t, uint64_t, const uint8_t *,
+                               uint32_t) {
   return true;
 }
 
-static bool dfs_end_migration(struct frontier *f, const struct store_kind *kind,
-                              struct store_work *store) {
-  (void)kind;
-  (void)store;
+static bool dfs_end_migration(struct frontier *f, const struct store_kind *,
+                              struct store_work *) {
   set_has_parents(f, false);
   return true;
 }

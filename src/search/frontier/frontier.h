@@ -210,8 +210,9 @@ const struct frontier_kind *frontier_by_name(const char *name);
 
 /* For orders: allocates `capacity` rows and connects their batch to the search's coverage
  * arrays and tick. False if the budget is exhausted. */
-static inline bool frontier_rows_open(struct rows *rows, const struct frontier_config *config,
-                                      uint32_t capacity) {
+[[nodiscard]] static inline bool frontier_rows_open(struct rows *rows,
+                                                    const struct frontier_config *config,
+                                                    uint32_t capacity) {
   if (!rows_open(rows, config->shape, config->budget, capacity))
     return false;
   rows->has_parents = config->uses_parents;

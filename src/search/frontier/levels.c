@@ -298,9 +298,8 @@ bool levels_next(struct frontier *f, struct open *open) {
   return true;
 }
 
-bool levels_push(struct frontier *f, const struct open *open, uint32_t from, bool done) {
+bool levels_push(struct frontier *f, const struct open *open, uint32_t, bool done) {
   uint32_t n = f->rows.batch.n;
-  (void)from;
   if (open->number == STORE_NONE) {
     f->root_done = done;
     f->root_cursor = open->cursor;

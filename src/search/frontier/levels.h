@@ -17,7 +17,7 @@ bool levels_next(struct frontier *, struct open *);
 bool levels_push(struct frontier *, const struct open *, uint32_t from, bool done);
 bool levels_add(struct frontier *, uint32_t node);
 bool levels_can_save(const struct frontier *);
-bool levels_serialize(struct frontier *, struct sink *);
+[[nodiscard]] bool levels_serialize(struct frontier *, struct sink *);
 void levels_report(const struct frontier *, struct search_stats *);
 
 /* Initialises all functions of a frontier_kind except open. */

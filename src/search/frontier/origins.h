@@ -19,16 +19,16 @@ struct origins {
 };
 
 /* False if the budget is exhausted. */
-bool origins_open(struct origins *, const struct ts_shape *, struct budget *);
+[[nodiscard]] bool origins_open(struct origins *, const struct ts_shape *, struct budget *);
 void origins_free(struct origins *);
 
 /* Records the actions of the new states in an answered range. False if the budget is
  * exhausted. */
-bool origins_add(struct origins *, const struct open_range *, uint64_t head);
+[[nodiscard]] bool origins_add(struct origins *, const struct open_range *, uint64_t head);
 
 /* Saves the ring, or loads it into one that was just opened. False if memory ran out or the
  * file was refused. */
-bool origins_serialize(struct origins *, uint64_t head, struct sink *);
+[[nodiscard]] bool origins_serialize(struct origins *, uint64_t head, struct sink *);
 
 /* action masks; all ones mark an initial state */
 enum { ORIGINS_NARROW = 0x7FFF, ORIGINS_WIDE = 0x7FFFFFFF };

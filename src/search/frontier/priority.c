@@ -53,8 +53,7 @@ struct frontier *priority_open(const struct frontier_config *config, enum priori
   return NULL;
 }
 
-bool priority_ready(struct frontier *f, bool flush, struct open_range *range) {
-  (void)flush;
+bool priority_ready(struct frontier *f, bool, struct open_range *range) {
   *range = (struct open_range){
       .rows = &f->rows, .from = 0, .to = f->rows.batch.n, .request = OPEN_PUT};
   return f->rows.batch.n > 0;
@@ -132,9 +131,8 @@ bool priority_next(struct frontier *f, struct open *open) {
   return true;
 }
 
-bool priority_push(struct frontier *f, const struct open *open, uint32_t from, bool done) {
+bool priority_push(struct frontier *f, const struct open *open, uint32_t, bool done) {
   uint32_t n = f->rows.batch.n;
-  (void)from;
   f->done = done;
   f->cursor = done ? (struct ts_event){0, 0} : open->cursor;
   if (open->number == STORE_NONE)

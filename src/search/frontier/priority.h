@@ -18,7 +18,7 @@ bool priority_push(struct frontier *, const struct open *, uint32_t from, bool d
 bool priority_add(struct frontier *, uint32_t node);
 void priority_add_gain(struct frontier *, uint32_t node, int32_t more);
 bool priority_can_save(const struct frontier *);
-bool priority_serialize(struct frontier *, struct sink *);
+[[nodiscard]] bool priority_serialize(struct frontier *, struct sink *);
 void priority_report(const struct frontier *, struct search_stats *);
 
 /* Initialises all functions of a frontier_kind except open and add_gain. */

@@ -37,7 +37,7 @@ struct queue {
 };
 
 /* False if the budget is exhausted; queue_close() works even then. */
-bool queue_open(struct queue *, const struct frontier_config *);
+[[nodiscard]] bool queue_open(struct queue *, const struct frontier_config *);
 /* Opens an empty queue for a migration to a store of this kind. queue_set_store() supplies the
  * store later. */
 bool queue_open_for(struct queue *, const struct store_kind *, const struct ts_shape *,
@@ -46,11 +46,11 @@ void queue_set_store(struct queue *, struct store_work *);
 void queue_close(struct queue *);
 /* Makes the queue spill from now on; it cannot be saved then. False, with nothing changed, if
  * the disk fails. */
-bool queue_spill(struct queue *, struct disk *);
+[[nodiscard]] bool queue_spill(struct queue *, struct disk *);
 
 /* Appends a state. `ref` is its ref or, with QUEUE_NODES, its node. False if the budget is
  * exhausted. */
-bool queue_add(struct queue *, uint64_t ref, const uint8_t *row, uint32_t length);
+[[nodiscard]] bool queue_add(struct queue *, uint64_t ref, const uint8_t *row, uint32_t length);
 /* Replaces queue_add() for QUEUE_NOTHING: appends all states with numbers below `tail`. */
 static inline void queue_extend(struct queue *q, uint64_t tail) {
   q->tail = tail;
@@ -79,7 +79,7 @@ static inline void queue_take(struct queue *q, uint8_t *row, struct open *open) 
 
 /* Saves the queue, or loads it into one that was just opened for this shape. False if memory
  * ran out or the file was refused. */
-bool queue_serialize(struct queue *, const struct ts_shape *, struct sink *);
+[[nodiscard]] bool queue_serialize(struct queue *, const struct ts_shape *, struct sink *);
 
 static inline bool queue_is_empty(const struct queue *q) {
   return q->head == q->tail;

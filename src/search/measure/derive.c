@@ -24,6 +24,7 @@
 #include "ts/list.h"
 #include "ts/survey.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 /* Limits of the sampling search: sampled events, entries of `rises`, slots of the hash set
@@ -238,9 +239,9 @@ static bool add_slot(const struct sampler *p, struct measure *measure, uint32_t 
   const struct range *range = &p->range[slot];
   int64_t more = (int64_t)(((uint64_t)range->most - (uint64_t)range->least) / 2);
   int64_t least, most;
-  if (__builtin_sub_overflow(range->least, more, &least))
+  if (ckd_sub(&least, range->least, more))
     least = INT64_MIN;
-  if (__builtin_add_overflow(range->most, more, &most))
+  if (ckd_add(&most, range->most, more))
     most = INT64_MAX;
   return measure_add_range(measure, slot, descending, least, most);
 }

@@ -8,6 +8,6 @@
 
 /* Adds slots to an empty measure. A higher `level`, 0 to 5, adds more slots and allows more
  * regress events. False if the budget is exhausted. */
-bool derive_progress(struct measure *, uint32_t level, struct budget *);
+[[nodiscard]] bool derive_progress(struct measure *, uint32_t level, struct budget *);
 
 #endif

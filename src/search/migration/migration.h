@@ -16,7 +16,7 @@ enum { MIGRATION_ROWS = 2 * STORE_DRAIN /* the capacity of migration.rows */ };
 /* move.c */
 
 /* Allocates the buffers of a migration in advance. False if the budget is exhausted. */
-bool search_open_migration(struct search *);
+[[nodiscard]] bool search_open_migration(struct search *);
 void search_close_migration(struct search *);
 /* Migrates all states to the next store. Rows [from, to), if any, have been answered but not
  * yet passed to the order. Returns false if no migration is possible, which changes nothing, or
@@ -41,7 +41,7 @@ static inline bool search_is_migrating(const struct search *s) {
 void search_advance_migration(struct search *);
 /* Opens migration.to, whose kind and configuration are those of a checkpoint, when all other
  * parts are open and empty. False if memory ran out. */
-bool search_reopen_migration(struct search *);
+[[nodiscard]] bool search_reopen_migration(struct search *);
 
 /* next_store.c */
 
@@ -65,7 +65,7 @@ void search_await_memory(struct search *, uint64_t bytes);
 /* drain.c */
 
 /* Prepares the frontier and the engine for draining. False if either refuses. */
-bool search_prepare_drain(struct search *, const struct store_kind *);
+[[nodiscard]] bool search_prepare_drain(struct search *, const struct store_kind *);
 /* Drains the store into a new one of this kind, or into `sorted` if that does not fit. */
 void search_begin_draining(struct search *, const struct store_kind *,
                            const struct open_range *);
@@ -101,7 +101,7 @@ void search_end_old_copy(struct search *);
 /* target.c */
 
 /* Opens migration.to with its kind and configuration. False if memory ran out. */
-bool search_open_target(struct search *);
+[[nodiscard]] bool search_open_target(struct search *);
 /* Closes the search's store, puts migration.to in its place, and records the migration. */
 void search_install_target(struct search *);
 /* Closes a target that will not be installed, if it is open. */
@@ -117,14 +117,16 @@ void search_refresh_refs(struct search *, struct rows *, uint32_t from, uint32_t
 /* sample.c */
 
 /* Allocates search.halves if a store may need it. False if memory ran out. */
-bool search_open_halves(struct search *);
+[[nodiscard]] bool search_open_halves(struct search *);
 /* Collects up to `max` reachable states; `max` is a power of two. False if memory ran out, or
  * if that would use up the external state of embedded C. */
-bool search_open_sample(struct search *, uint32_t max, struct ts_batch *, size_t *bytes);
+[[nodiscard]] bool search_open_sample(struct search *, uint32_t max, struct ts_batch *,
+                                      size_t *bytes);
 void search_close_sample(struct search *, struct ts_batch *, size_t bytes);
 /* Opens a store, giving it the shape, the budget and a sample of states. False if memory ran
  * out. */
-bool search_open_store(struct worker *, const struct store_kind *, const struct store_config *,
-                       struct store **opened, struct store_work **work);
+[[nodiscard]] bool search_open_store(struct worker *, const struct store_kind *,
+                                     const struct store_config *, struct store **opened,
+                                     struct store_work **work);
 
 #endif

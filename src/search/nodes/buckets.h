@@ -35,13 +35,13 @@ void buckets_free(struct buckets *);
 void buckets_move(struct buckets *, uint32_t node, int32_t by);
 
 /* Adds a node with the key 0. False if the budget is exhausted. */
-bool buckets_add(struct buckets *, uint32_t node);
+[[nodiscard]] bool buckets_add(struct buckets *, uint32_t node);
 
 /* Removes and returns the first node. The queue must not be empty. */
 uint32_t buckets_take(struct buckets *);
 
 /* Saves the queue, or loads it into an empty one. False if memory ran out or the file was
  * refused. */
-bool buckets_serialize(struct buckets *, struct sink *);
+[[nodiscard]] bool buckets_serialize(struct buckets *, struct sink *);
 
 #endif

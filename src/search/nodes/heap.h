@@ -21,7 +21,7 @@ struct heap {
 void heap_free(struct heap *);
 
 /* False if the budget is exhausted. */
-bool heap_add(struct heap *, uint64_t key, uint32_t node);
+[[nodiscard]] bool heap_add(struct heap *, uint64_t key, uint32_t node);
 
 /* The heap must not be empty. */
 static inline struct heap_item heap_first(const struct heap *heap) {
@@ -33,6 +33,6 @@ void heap_take(struct heap *);
 
 /* Saves the heap, or loads it into an empty one. False if memory ran out or the file was
  * refused. */
-bool heap_serialize(struct heap *, struct sink *);
+[[nodiscard]] bool heap_serialize(struct heap *, struct sink *);
 
 #endif

@@ -17,7 +17,7 @@ static inline void node_list_free(struct node_list *nodes) {
 }
 
 /* False if the budget is exhausted. */
-static inline bool node_list_add(struct node_list *nodes, uint32_t node) {
+[[nodiscard]] static inline bool node_list_add(struct node_list *nodes, uint32_t node) {
   if (nodes->n == nodes->capacity) {
     uint32_t *at =
         array_grow(nodes->budget, BUDGET_OPEN, nodes->at, &nodes->capacity, sizeof *at);
@@ -31,7 +31,8 @@ static inline bool node_list_add(struct node_list *nodes, uint32_t node) {
 
 /* Saves the list, or loads it into an empty one. False if memory ran out or the file was
  * refused. */
-static inline bool node_list_serialize(struct node_list *nodes, struct sink *sink) {
+[[nodiscard]] static inline bool node_list_serialize(struct node_list *nodes,
+                                                     struct sink *sink) {
   void *at = nodes->at;
   sink_pass(sink, &nodes->n, sizeof nodes->n);
   if (!sink_is_reading(sink)) {

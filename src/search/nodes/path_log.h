@@ -37,12 +37,12 @@ static inline uint64_t path_log_end(const struct path_log *log) {
 }
 
 /* False if neither the disk nor the budget has space. */
-bool path_log_add(struct path_log *, struct path_log_entry);
+[[nodiscard]] bool path_log_add(struct path_log *, struct path_log_entry);
 /* The parent is a position or PATH_LOG_ROOT. The entry is meaningless if the disk has lost
  * data. */
 struct path_log_entry path_log_get(const struct path_log *, uint64_t position);
 
 /* Saves the log, or loads it into an empty one. False if that has failed. */
-bool path_log_serialize(struct path_log *, struct sink *);
+[[nodiscard]] bool path_log_serialize(struct path_log *, struct sink *);
 
 #endif

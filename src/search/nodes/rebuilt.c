@@ -128,8 +128,7 @@ static struct store_work *rebuilt_begin(struct store *s) {
   return &s->work;
 }
 
-static void rebuilt_end(struct store_work *work) {
-  (void)work;
+static void rebuilt_end(struct store_work *) {
 }
 
 void rebuilt_attach(struct tdtree *tree) {

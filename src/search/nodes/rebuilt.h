@@ -24,6 +24,6 @@ bool rebuilt_memory_is_low(const struct tdtree *);
 
 /* Returns the memory of the full states to the budget, once all of them are removed. False if
  * the budget is exhausted. */
-bool rebuilt_release(struct tdtree *);
+[[nodiscard]] bool rebuilt_release(struct tdtree *);
 
 #endif

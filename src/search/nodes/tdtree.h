@@ -123,8 +123,8 @@ struct tdtree {
 };
 
 /* False if the budget is exhausted; tdtree_close() works even then. */
-bool tdtree_open(struct tdtree *, const struct ts_shape *, const struct store_kind *,
-                 struct store_work *, struct budget *);
+[[nodiscard]] bool tdtree_open(struct tdtree *, const struct ts_shape *,
+                               const struct store_kind *, struct store_work *, struct budget *);
 void tdtree_close(struct tdtree *);
 
 static inline struct tdtree_node *tdtree_at(const struct tdtree *tree, uint32_t node) {
@@ -177,14 +177,14 @@ uint32_t tdtree_next_open(const struct tdtree *, uint32_t *cursor);
 
 /* Closes open nodes. Each leaves the tree unless it has children, and so do ancestors that lose
  * their last reference. False if a hook failed. */
-bool tdtree_close_nodes(struct tdtree *, const uint32_t *node, uint64_t n);
+[[nodiscard]] bool tdtree_close_nodes(struct tdtree *, const uint32_t *node, uint64_t n);
 
 /* Adds a reference to a node, for a child that is not, or not yet, in this tree.
  * tdtree_release() drops it, so the node may leave; it returns false if a hook failed. */
 static inline void tdtree_hold(struct tdtree *tree, uint32_t node) {
   tdtree_at(tree, node)->refs++;
 }
-bool tdtree_release(struct tdtree *, uint32_t node);
+[[nodiscard]] bool tdtree_release(struct tdtree *, uint32_t node);
 
 /* Detaches a node from its state, which may then be deleted. Returns the former ref, or
  * STORE_NONE. */
@@ -192,7 +192,7 @@ uint64_t tdtree_unpin(struct tdtree *, uint32_t node);
 
 /* Saves the tree, or loads it into one that was just opened; the hooks stay. False if memory
  * ran out or the file was refused. */
-bool tdtree_serialize(struct tdtree *, struct sink *);
+[[nodiscard]] bool tdtree_serialize(struct tdtree *, struct sink *);
 
 /* A sentence naming the first broken invariant, or NULL. */
 const char *tdtree_check(const struct tdtree *);

@@ -254,7 +254,7 @@ static void search(struct team *t) {
     if (is_quiet && sum->found == sum->level_end)
       return;
     if (is_quiet && checks_cycles) {
-      owcty_check(t);
+      (void)owcty_check(t); /* only the check after the last level has to succeed */
       t->at.next_cycle_check = CYCLE_CHECK_GROWTH * sum->level_end;
     } else if (options->limit.visits > 0 && sum->visited >= options->limit.visits &&
                sum->left > 0 && sum->rows == 0) {

@@ -25,12 +25,13 @@ struct parent_log {
 
 /* Adds the new states among rows [from, to): `pred` is the parent, and the event of the edge
  * holds the partition and nth. False, and nothing is added, if the budget is exhausted. */
-bool parent_log_add(struct parent_log *, const struct rows *, uint32_t from, uint32_t to);
+[[nodiscard]] bool parent_log_add(struct parent_log *, const struct rows *, uint32_t from,
+                                  uint32_t to);
 struct parent_link parent_log_get(const struct parent_log *, uint64_t number);
 /* Passes all links on, with events as above, and empties the log. False if `take` was. */
 bool parent_log_hand_over(struct parent_log *, store_link_taker *take, void *context);
 /* Saves the log, or loads it into an empty one. False if memory ran out or the sink refused. */
-bool parent_log_serialize(struct parent_log *, struct sink *);
+[[nodiscard]] bool parent_log_serialize(struct parent_log *, struct sink *);
 void parent_log_free(struct parent_log *);
 
 #endif

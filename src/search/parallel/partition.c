@@ -34,9 +34,7 @@ static bool summarise(void *partition, const struct search_visited *visited) {
   return true;
 }
 
-static bool may_continue(void *context, const struct search_stats *stats) {
-  (void)context;
-  (void)stats;
+static bool may_continue(void *, const struct search_stats *) {
   return !clock_stop_requested();
 }
 
@@ -48,10 +46,7 @@ static bool owns(const struct worker *w, const uint8_t *row, uint64_t raw) {
 
 /* Only its owner can tell whether a successor is new; it then records the depth limit
  * (round.c). */
-static bool has_new_state(struct worker *w, const struct open *open, uint32_t from) {
-  (void)w;
-  (void)open;
-  (void)from;
+static bool has_new_state(struct worker *, const struct open *, uint32_t) {
   return false;
 }
 

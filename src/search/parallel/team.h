@@ -207,7 +207,7 @@ void team_migrate(struct team *);
 /* Collective, after a round: writes a checkpoint if one is due and possible. */
 void team_save_if_due(struct team *);
 /* Collective: if `fine` is false in some rank, ends the search for lack of memory. */
-bool team_agree(struct team *, bool fine);
+[[nodiscard]] bool team_agree(struct team *, bool fine);
 
 /* Collective: ends the search if its states mean something only in one process. */
 void team_check_ties(struct team *);
@@ -230,7 +230,7 @@ static inline size_t team_summary_bytes(const struct team *t) {
 
 extern const struct search_saving team_saving;
 /* Collective: loads the coordinator's part. False if memory ran out or the sink refused. */
-bool team_load_whole(struct team *);
+[[nodiscard]] bool team_load_whole(struct team *);
 /* Collective: creates and loads the local partitions, unless `is_ready` is false. Returns as
  * team_load_whole() does. */
 bool team_load_partitions(struct team *, bool is_ready);
@@ -238,10 +238,10 @@ bool team_load_partitions(struct team *, bool is_ready);
 /* partition.c */
 
 /* Creates partition i; false if memory ran out. */
-bool partition_create(struct team *, uint32_t i);
+[[nodiscard]] bool partition_create(struct team *, uint32_t i);
 /* Opens its search, and loads it if the search is resumed. False if memory ran out or the sink
  * refused; it must still be closed. New partitions may be opened side by side. */
-bool partition_open(struct partition *);
+[[nodiscard]] bool partition_open(struct partition *);
 /* Opening a partition with a reduction can take long. True if a limit forbids that, after so
  * many have been opened. */
 bool partition_is_too_late(struct team *, uint32_t opened);
@@ -251,7 +251,7 @@ void partition_save(struct partition *, struct sink *);
 /* round.c */
 
 /* Prepares the split of states for the `tree` store. False if memory ran out. */
-bool team_open_halves(struct team *);
+[[nodiscard]] bool team_open_halves(struct team *);
 
 /* A round of the breadth-first search, and its two halves. */
 void round_search(struct partition *);
@@ -342,13 +342,13 @@ void caching_send_unrefs(struct partition *);
 /* locality.c */
 
 /* Collective: chooses team.mask. False if memory ran out. */
-bool locality_choose(struct team *);
+[[nodiscard]] bool locality_choose(struct team *);
 
 /* owcty.c */
 
 /* Collective, when a level is complete and no row is in transit: looks for an accepting cycle
  * among the expanded states, and records it in the whole. False if memory ran out. */
-bool owcty_check(struct team *);
+[[nodiscard]] bool owcty_check(struct team *);
 
 /* trace.c */
 
@@ -361,14 +361,14 @@ struct team_route {
 
 /* Collective: as transport_merge(), for one step of a path. False in all ranks, with an
  * internal error, if a limit leaves no time for more steps. */
-bool trace_share(struct team *, struct parent_link *, bool *flag);
+[[nodiscard]] bool trace_share(struct team *, struct parent_link *, bool *flag);
 /* Collective: fills a route with the path to a state, leaving space for `more` events. False if
  * memory or time ran out. The route must be closed in either case. */
-bool trace_stem(struct team *, uint32_t partition, uint64_t number, uint64_t more,
-                struct team_route *);
+[[nodiscard]] bool trace_stem(struct team *, uint32_t partition, uint64_t number, uint64_t more,
+                              struct team_route *);
 /* In rank 0: replaces the indices by real events. False, with an internal error, if the path
  * does not replay. */
-bool trace_follow(struct team *, struct team_route *);
+[[nodiscard]] bool trace_follow(struct team *, struct team_route *);
 void trace_close(struct team *, struct team_route *);
 /* Collective: makes the error with the shortest trail that of the whole, and builds its
  * trail. */

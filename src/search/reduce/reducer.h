@@ -49,10 +49,10 @@ static inline uint64_t reducer_bit(uint64_t raw_hash) {
 /* Whether the queue proviso distinguishes stored states by their enum queue_proviso_mark. */
 bool reducer_uses_marks(const struct ts_shape *, const struct search_options *);
 /* Opens the reductions that the options name. False if the budget is exhausted. */
-bool reducer_open(struct reducer *, const struct ts_shape *, const struct search_options *,
-                  struct budget *);
+[[nodiscard]] bool reducer_open(struct reducer *, const struct ts_shape *,
+                                const struct search_options *, struct budget *);
 void reducer_close(struct reducer *, struct budget *);
 /* Saves or loads all but the cost model. False if memory ran out or the sink refused. */
-bool reducer_serialize(struct reducer *, struct budget *, struct sink *);
+[[nodiscard]] bool reducer_serialize(struct reducer *, struct budget *, struct sink *);
 
 #endif

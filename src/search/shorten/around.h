@@ -53,7 +53,7 @@ struct around {
 };
 
 /* False if memory ran out; around_close() works even then. */
-bool around_open(struct around *, struct worker *, uint64_t max_cost);
+[[nodiscard]] bool around_open(struct around *, struct worker *, uint64_t max_cost);
 void around_close(struct around *);
 
 /* Both return a state's number, or AROUND_NONE. around_add() adds a new state as a starting

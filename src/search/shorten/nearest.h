@@ -12,13 +12,13 @@ struct nearest_lasso {
 
 /* Finds a lasso from state 0 whose cycle has the first mark, or meets its goals. False if there
  * is none of fewer than `most` events, or memory ran out. */
-bool nearest_lasso(const struct around *, struct nearest_lasso *);
+[[nodiscard]] bool nearest_lasso(const struct around *, struct nearest_lasso *);
 
 /* Finds a shortest path from state 0 to any of n states, and sets *which to its index. Entries
  * may be AROUND_NONE. The first `n_before` are not goals, but each is one event before the next
  * entry; those events count, though the path does not get them. False if no goal is fewer than
  * `most` events away, or memory ran out. */
-bool nearest_stem(const struct around *, const uint32_t *state, uint32_t n, uint32_t n_before,
-                  struct nearest_lasso *, uint32_t *which);
+[[nodiscard]] bool nearest_stem(const struct around *, const uint32_t *state, uint32_t n,
+                                uint32_t n_before, struct nearest_lasso *, uint32_t *which);
 
 #endif

@@ -328,8 +328,7 @@ static void shorten(struct shorten *d) {
 static const double TIME_SHARE = 0.25;
 
 /* A long-running call of the model's code is aborted, since shortening is optional. */
-static bool always_stop(void *context) {
-  (void)context;
+static bool always_stop(void *) {
   return true;
 }
 

@@ -23,11 +23,11 @@ struct path {
 void path_free(struct path *);
 
 /* False if the budget is exhausted or the depth exceeds about 2^31. */
-bool path_push(struct path *, uint64_t raw);
+[[nodiscard]] bool path_push(struct path *, uint64_t raw);
 void path_pop(struct path *);
 /* Saves the path, or loads it into an empty one. False if memory ran out or the file was
  * refused. */
-bool path_serialize(struct path *, struct sink *);
+[[nodiscard]] bool path_serialize(struct path *, struct sink *);
 /* True if this hash is on the stack at position `from` or above; the bottom is 0. */
 bool path_has_from(const struct path *, uint64_t raw, uint64_t from);
 

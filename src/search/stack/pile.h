@@ -97,7 +97,7 @@ static inline void pile_pop(struct pile *pile, struct pile_record top) {
 
 /* Saves the pile, or loads it into an empty one. False if memory ran out or the file was
  * refused. */
-bool pile_serialize(struct pile *, struct sink *);
+[[nodiscard]] bool pile_serialize(struct pile *, struct sink *);
 
 /* Slow path of pile_under(): the top record of the previous segment. */
 struct pile_record pile_under_base(const struct pile *, uint32_t *segment);

@@ -61,7 +61,7 @@ enum stack_record {
 enum stack_top { STACK_EMPTY, STACK_FRAME, STACK_WAITING, STACK_PARTIAL };
 
 /* False if the budget is exhausted; stack_close() works even then. */
-bool stack_open(struct stack *, const struct stack_config *);
+[[nodiscard]] bool stack_open(struct stack *, const struct stack_config *);
 void stack_close(struct stack *);
 
 /* Slow path of stack_reserve(): asks the search to free memory, and retries. */
@@ -89,8 +89,8 @@ static inline uint8_t *stack_write_event(const struct stack *s, const struct ts_
 
 /* Pushes a frame for the state that this edge reaches. `ref` matters only with keeps_refs. Like
  * the other functions that add records, it returns false if memory ran out. */
-static inline bool stack_push(struct stack *s, const struct ts_edge *edge, const uint8_t *row,
-                              uint64_t ref) {
+[[nodiscard]] static inline bool stack_push(struct stack *s, const struct ts_edge *edge,
+                                            const uint8_t *row, uint64_t ref) {
   uint8_t *at = stack_reserve(s);
   uint32_t kind = STACK_RECORD_FRAME;
   if (at == NULL)
@@ -159,7 +159,7 @@ static inline uint64_t stack_ref(const struct stack *s) {
 
 /* Saves the stack, or loads it into one that was just opened and holds at most the root's
  * frame. False if memory ran out or the file was refused. */
-bool stack_serialize(struct stack *, struct sink *);
+[[nodiscard]] bool stack_serialize(struct stack *, struct sink *);
 
 /* Writes up to `most` hashes of the next waiting rows, unless many frames cover them, and
  * returns their count. */

@@ -16,6 +16,7 @@
 #include "ts/sets.h"
 
 #include <assert.h>
+#include <stdckdint.h>
 #include <string.h>
 
 /* The limits for one first action. */
@@ -95,7 +96,7 @@ static void add(struct stepper_path *path, uint32_t cell, int32_t amount) {
   struct step_search *s = (struct step_search *)path;
   int32_t sum;
   cell_set_add(&s->written, cell);
-  if (__builtin_add_overflow(s->access[cell].by, amount, &sum))
+  if (ckd_add(&sum, s->access[cell].by, amount))
     write_cell(path, cell, (int32_t)((uint32_t)read_cell(path, cell) + (uint32_t)amount));
   else
     s->access[cell].by = sum;
@@ -129,9 +130,7 @@ static uint32_t choose(struct stepper_path *path, uint32_t n) {
   return 0;
 }
 
-static void execute(struct stepper_path *path, uint32_t action, uint32_t statement) {
-  (void)action;
-  (void)statement;
+static void execute(struct stepper_path *path, uint32_t, uint32_t) {
   dd_spend(((const struct step_search *)path)->owner->questions->learner->d, 1);
 }
 

@@ -17,7 +17,7 @@ struct count {
 };
 
 /* Within a step. False, with the last result kept, if memory ran out. */
-bool count_states(struct diagrams *, dd set, struct count *);
+[[nodiscard]] bool count_states(struct diagrams *, dd set, struct count *);
 /* Likewise the pairs of a state and a label (learn.h) that it enables. */
 bool count_events(const struct learner *, dd set, struct count *);
 void count_free(struct budget *, struct count *);

@@ -30,9 +30,8 @@ static uint32_t choose(struct stepper_path *path, uint32_t n) {
   return g->choice.at[g->n_chosen++].taken;
 }
 
-static void execute(struct stepper_path *path, uint32_t action, uint32_t statement) {
+static void execute(struct stepper_path *path, uint32_t action, uint32_t) {
   struct oracle *o = ((struct guide *)path)->oracle;
-  (void)statement;
   if (action != TS_NONE)
     *ARENA_PUSH(o->learner->d->arena, &o->step) = action;
   dd_spend(o->learner->d, 1);

@@ -83,9 +83,8 @@ static bool visit_event(void *walk, const struct ts_edge *edge, const uint8_t *r
   return w->taken == NULL;
 }
 
-static bool is_on_way(void *walk, const int32_t *state, uint32_t n) {
+static bool is_on_way(void *walk, const int32_t *state, uint32_t) {
   const struct walk *w = walk;
-  (void)n;
   return set_contains(w->pairs->graph->d, w->way, state);
 }
 

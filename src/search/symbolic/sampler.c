@@ -20,9 +20,8 @@ static uint32_t choose(struct stepper_path *path, uint32_t n) {
   return (uint32_t)(bits_next_random(&((struct sampler *)path)->random) % n);
 }
 
-static void execute(struct stepper_path *path, uint32_t action, uint32_t statement) {
+static void execute(struct stepper_path *path, uint32_t action, uint32_t) {
   struct sampler *w = (struct sampler *)path;
-  (void)statement;
   w->action = w->action == TS_NONE ? action : w->action;
   w->work++;
   if (w->work > w->until + LAST_PATH_WORK)

@@ -39,7 +39,7 @@ struct thread_pool {
 };
 
 /* The race is held at first. False, with nothing to close, if memory ran out. */
-bool thread_pool_open(struct thread_pool *);
+[[nodiscard]] bool thread_pool_open(struct thread_pool *);
 /* Holds a race that has ended, waits for its racers to leave, and ends the threads. It may be
  * called again. */
 void thread_pool_close(struct thread_pool *);

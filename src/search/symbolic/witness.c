@@ -71,8 +71,7 @@ static bool is_on_way(void *witness, const int32_t *state, uint32_t n) {
   return memcmp(state, w->later.at + w->later.n - n * levels, levels * sizeof *state) == 0;
 }
 
-static bool take_faulty(void *witness, const struct ts_edge *edge, const uint8_t *row) {
-  (void)row;
+static bool take_faulty(void *witness, const struct ts_edge *edge, const uint8_t *) {
   add_event(witness, edge->event);
   return false;
 }

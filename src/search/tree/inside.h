@@ -7,7 +7,7 @@
 #include "search/tree/tree.h"
 
 /* keep.c: creates an empty tree and registers its watches. False if the budget is exhausted. */
-bool tree_begin(struct tree *);
+[[nodiscard]] bool tree_begin(struct tree *);
 /* True if the replacement strategy uses this criterion. */
 static inline bool tree_uses_criterion(const struct tree *tree, enum strategy_criterion what) {
   const struct search_options *options = tree->worker->search->options;
@@ -17,11 +17,11 @@ static inline bool tree_uses_criterion(const struct tree *tree, enum strategy_cr
 
 /* keep.c: opens the forgetting method, once the tree has nodes or if it needs none. False if
  * the budget is exhausted. */
-bool tree_begin_forgetting(struct tree *);
+[[nodiscard]] bool tree_begin_forgetting(struct tree *);
 
 /* once.c: registers the watch that drives a FORGET_ONCE method. False if the budget is
  * exhausted. */
-bool once_listen(struct tree *);
+[[nodiscard]] bool once_listen(struct tree *);
 
 /* late.c: whether building the tree can be deferred; deferring it; and building it if that is
  * due. While the order has pending rows, late_build() only asks to be called again. */
@@ -42,7 +42,7 @@ void tree_shrink(struct tree *);
 
 /* keep.c: registers the tree's watches and makes it the source of counterexample paths. False
  * if the budget is exhausted. */
-bool tree_listen(struct tree *);
+[[nodiscard]] bool tree_listen(struct tree *);
 
 /* prune.c: whether the tree is large enough to be pruned; and pruning it, between two
  * expansions or when the sweep-line has ended a class. These end the search if memory runs out.
@@ -50,7 +50,7 @@ bool tree_listen(struct tree *);
 bool prune_is_due(const struct tree *);
 void prune_if_due(struct tree *);
 void prune_after_class(struct tree *);
-bool prune_serialize(struct tree *, struct sink *);
+[[nodiscard]] bool prune_serialize(struct tree *, struct sink *);
 /* True if an ancestor of open states at this depth must stay stored, because the tree is
  * pruned. */
 bool prune_keeps_depth(const struct tree *, uint32_t depth);

@@ -21,7 +21,7 @@ const struct store_kind *tree_store_kind(const struct store_kind *);
 
 /* Opens the tree and the forgetting method, if the search needs them. False if the budget is
  * exhausted. */
-bool tree_open(struct worker *, int32_t (*tick)(void *worker));
+[[nodiscard]] bool tree_open(struct worker *, int32_t (*tick)(void *worker));
 void tree_close(struct search *);
 
 /* True if the method deletes states that cannot be reached again (FORGET_ONCE). */
@@ -56,7 +56,7 @@ void tree_begin_loading(struct search *);
 void tree_end_loading(struct search *);
 /* Saves the tree and the forgetting method, or loads them after tree_open(). False if memory
  * ran out or the file was refused. */
-bool tree_serialize(struct search *, struct sink *);
+[[nodiscard]] bool tree_serialize(struct search *, struct sink *);
 /* Updates the statistics of the tree and the forgetting method. */
 void tree_report(const struct search *, struct search_stats *);
 /* A sentence naming the first broken invariant, or NULL. */

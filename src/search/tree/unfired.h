@@ -7,7 +7,7 @@
 
 /* Sets tree->unfired if the search needs it and has none yet. False if the budget is exhausted;
  * unfired_close() works even then. */
-bool unfired_open(struct tree *);
+[[nodiscard]] bool unfired_open(struct tree *);
 void unfired_close(struct tree *);
 
 /* Subtracts the skipped events of a state that is not closed yet. Its last fired rows start at

@@ -34,7 +34,7 @@ void encoded_free(struct encoded *);
 bool encoded_extend(struct encoded *, uint32_t bytes);
 
 /* Reserves space for a state of this size. False if memory ran out. */
-static inline bool encoded_reserve(struct encoded *e, uint32_t bytes) {
+[[nodiscard]] static inline bool encoded_reserve(struct encoded *e, uint32_t bytes) {
   return __builtin_expect(e->n % ENCODED_BLOCK != 0 && bytes <= e->bytes, 1) ||
          encoded_extend(e, bytes);
 }
@@ -76,6 +76,6 @@ uint64_t encoded_reserved(const struct encoded *);
 
 /* For checkpoints. Loading returns false if memory ran out or the file was refused. */
 void encoded_save(const struct encoded *, struct sink *);
-bool encoded_load(struct encoded *, uint32_t max_bytes, struct sink *);
+[[nodiscard]] bool encoded_load(struct encoded *, uint32_t max_bytes, struct sink *);
 
 #endif

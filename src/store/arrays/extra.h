@@ -27,7 +27,7 @@ static inline void extra_free(struct extra *e) {
 }
 
 /* Allocates the bits of a state, which start as zero. False if memory ran out. */
-static inline bool extra_reserve(struct extra *e, uint64_t id) {
+[[nodiscard]] static inline bool extra_reserve(struct extra *e, uint64_t id) {
   return e->bits == 0 || segments_reserve(&e->segments, id) != NULL;
 }
 

@@ -20,8 +20,9 @@ struct packer {
 };
 
 /* If `shape` is NULL, rows are never patched. False if the budget is exhausted. */
-static inline bool packer_open(struct packer *p, const struct vectors *vectors,
-                               const struct ts_shape *shape, struct budget *budget) {
+[[nodiscard]] static inline bool packer_open(struct packer *p, const struct vectors *vectors,
+                                             const struct ts_shape *shape,
+                                             struct budget *budget) {
   *p = (struct packer){.vectors = vectors, .from = UINT64_MAX};
   if (shape == NULL)
     return true;

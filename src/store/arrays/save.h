@@ -20,23 +20,24 @@
 /* Saves the capacity and the first n items of an array (base/array.h). Loading resizes *array
  * to the saved capacity. */
 void array_save(struct sink *, const void *array, uint64_t capacity, uint64_t n, uint32_t item);
-bool array_load(struct sink *, struct budget *, enum budget_purpose, void **array,
-                uint64_t *capacity, uint64_t n, uint32_t item);
+[[nodiscard]] bool array_load(struct sink *, struct budget *, enum budget_purpose, void **array,
+                              uint64_t *capacity, uint64_t n, uint32_t item);
 
 /* Saves the first n items. Segments that are not allocated stay so after loading. */
 void segments_save(const struct segments *, struct sink *, uint64_t n);
-bool segments_load(struct segments *, struct sink *, uint64_t n);
+[[nodiscard]] bool segments_load(struct segments *, struct sink *, uint64_t n);
 
 void vectors_save(const struct vectors *, struct sink *);
 bool vectors_load(struct vectors *, struct sink *);
 
 /* The vectors that it refers to must have been saved or loaded first. */
 void vacant_save(const struct vacant *, struct sink *);
-bool vacant_load(struct vacant *, struct sink *);
+[[nodiscard]] bool vacant_load(struct vacant *, struct sink *);
 
 /* Saves the number of items and the items, or loads them into an empty array. False if memory
  * ran out or the sink failed. */
-bool array_serialize(struct sink *, struct budget *, enum budget_purpose, void **array,
-                     uint64_t *capacity, uint64_t *n, uint32_t item);
+[[nodiscard]] bool array_serialize(struct sink *, struct budget *, enum budget_purpose,
+                                   void **array, uint64_t *capacity, uint64_t *n,
+                                   uint32_t item);
 
 #endif

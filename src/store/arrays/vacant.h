@@ -28,7 +28,7 @@ struct vacant {
 };
 
 /* `reuses` enables vacant_take(). False if the budget is exhausted; it can still be closed. */
-bool vacant_open(struct vacant *, struct vectors *, struct budget *, bool reuses);
+[[nodiscard]] bool vacant_open(struct vacant *, struct vectors *, struct budget *, bool reuses);
 void vacant_close(struct vacant *);
 
 /* The bytes to reserve for a new entry that holds a state of this packed size. */
@@ -45,7 +45,7 @@ static inline bool vacant_has(const struct vacant *v, uint64_t id) {
 uint64_t vacant_bytes(const struct vacant *);
 
 /* Ensures that vacant_add() of this id cannot fail. False if the budget is exhausted. */
-bool vacant_reserve(struct vacant *, uint64_t id);
+[[nodiscard]] bool vacant_reserve(struct vacant *, uint64_t id);
 /* Marks a state as removed. False if the budget is exhausted. */
 bool vacant_add(struct vacant *, uint64_t id);
 /* Takes a vacant entry for a state of this packed size, which the caller then writes at

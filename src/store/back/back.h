@@ -39,7 +39,8 @@ struct back {
 };
 
 /* False if the budget is exhausted; it can still be closed. */
-bool back_open(struct back *, const struct ts_shape *, const struct ts *, struct budget *);
+[[nodiscard]] bool back_open(struct back *, const struct ts_shape *, const struct ts *,
+                             struct budget *);
 void back_close(struct back *);
 
 /* How a state was reached. If `parent` is BACKEDGES_NONE, it gets no backedge. */
@@ -55,7 +56,8 @@ struct back_next {
   struct backedge edge;
   bool whole;
 };
-bool back_reserve(struct back *, struct back_origin, uint32_t bytes, struct back_next *);
+[[nodiscard]] bool back_reserve(struct back *, struct back_origin, uint32_t bytes,
+                                struct back_next *);
 void back_add(struct back *, const struct back_next *, const uint8_t *packed, uint32_t bytes);
 
 /* Advances the window, or opens it on the first call. It keeps the states from id `first` on,
@@ -89,6 +91,6 @@ const char *back_check(const struct back *);
 
 /* See arrays/save.h. */
 void back_save(const struct back *, struct sink *);
-bool back_load(struct back *, struct sink *);
+[[nodiscard]] bool back_load(struct back *, struct sink *);
 
 #endif

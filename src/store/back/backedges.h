@@ -53,7 +53,7 @@ void backedges_init(struct backedges *, struct budget *);
 void backedges_free(struct backedges *);
 
 /* Reserves memory for the next state to have this backedge. False if memory ran out. */
-bool backedges_reserve(struct backedges *, struct backedge);
+[[nodiscard]] bool backedges_reserve(struct backedges *, struct backedge);
 /* Adds the next state, after backedges_reserve(). */
 void backedges_add(struct backedges *, struct backedge, bool whole);
 /* Replaces the backedge of a state. False, and nothing changes, if memory ran out. */
@@ -65,7 +65,7 @@ const char *backedges_check(const struct backedges *);
 
 /* See arrays/save.h. */
 void backedges_save(const struct backedges *, struct sink *);
-bool backedges_load(struct backedges *, struct sink *);
+[[nodiscard]] bool backedges_load(struct backedges *, struct sink *);
 
 /* Reads `width` bits, at most 56, from bit `at` on. */
 static inline uint64_t backedges_read(const uint8_t *bytes, uint64_t at, uint32_t width) {

@@ -24,13 +24,13 @@ void events_init(struct events *, struct budget *);
 void events_free(struct events *);
 
 /* Finds the number of an event, or assigns a new one. False if memory ran out. */
-bool events_number(struct events *, struct ts_event, uint32_t *number);
+[[nodiscard]] bool events_number(struct events *, struct ts_event, uint32_t *number);
 
 /* Bytes taken from the budget. */
 uint64_t events_reserved(const struct events *);
 
 /* See arrays/save.h. */
 void events_save(const struct events *, struct sink *);
-bool events_load(struct events *, struct sink *);
+[[nodiscard]] bool events_load(struct events *, struct sink *);
 
 #endif

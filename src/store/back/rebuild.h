@@ -56,7 +56,7 @@ struct rebuild {
 
 /* `cached` is the size of the cache, in states. False if the budget is exhausted; it can still
  * be closed. */
-bool rebuild_open(struct rebuild *, struct back *, uint64_t cached);
+[[nodiscard]] bool rebuild_open(struct rebuild *, struct back *, uint64_t cached);
 void rebuild_close(struct rebuild *);
 
 /* Reconstructs a state into a row of the shape's stride, and returns its length. */

@@ -159,8 +159,7 @@ struct store_work *bits_begin(struct store *s) {
   return &table_of(s)->work;
 }
 
-void bits_end(struct store_work *work) {
-  (void)work;
+void bits_end(struct store_work *) {
 }
 
 /* Resizes the allocated part to this many lines. False if memory ran out. */

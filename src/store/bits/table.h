@@ -58,14 +58,14 @@ void bits_end(struct store_work *);
 const char *bits_check(struct store_work *);
 
 /* Extends the allocated part to at least `lines` lines. False if memory ran out. */
-bool bits_reserve(struct bits_table *, uint64_t lines);
+[[nodiscard]] bool bits_reserve(struct bits_table *, uint64_t lines);
 
 /* `chance` is the probability that all bits of a new state are already set. */
 void bits_usage(const struct bits_table *, double chance, struct store_usage *);
 
 /* Loading gives the table its saved size. */
 void bits_table_save(const struct bits_table *, struct sink *);
-bool bits_table_load(struct bits_table *, struct sink *);
+[[nodiscard]] bool bits_table_load(struct bits_table *, struct sink *);
 
 const uint64_t *bits_sparse_read(const struct bits_table *, uint64_t line);
 uint64_t *bits_sparse_write(struct bits_table *, uint64_t line);

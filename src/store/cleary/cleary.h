@@ -16,8 +16,8 @@ enum cleary_answer { CLEARY_OLD, CLEARY_NEW, CLEARY_NO_MEMORY };
 
 /* Starts with one page. Orders have `total_bits` bits, at most 32. False if the budget is
  * exhausted. */
-bool cleary_open(struct cleary *, struct budget *, enum budget_purpose, uint32_t total_bits,
-                 uint32_t extra_bits);
+[[nodiscard]] bool cleary_open(struct cleary *, struct budget *, enum budget_purpose,
+                               uint32_t total_bits, uint32_t extra_bits);
 void cleary_close(struct cleary *);
 
 /* Bytes taken from the budget. */
@@ -50,7 +50,7 @@ bool cleary_each(const struct cleary *,
 
 /* See arrays/save.h. */
 void cleary_save(const struct cleary *, struct sink *);
-bool cleary_load(struct cleary *, struct sink *);
+[[nodiscard]] bool cleary_load(struct cleary *, struct sink *);
 
 /* A description of the first broken invariant, or NULL. */
 const char *cleary_check(const struct cleary *);

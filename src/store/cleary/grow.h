@@ -7,7 +7,7 @@
 /* Raises the capacity: grows by a fifth, or by a fourteenth if memory is short, or else lets
  * the table fill up to 95 percent. False if memory ran out; then either nothing has changed or
  * entries were lost. */
-bool cleary_raise_capacity(struct cleary *);
+[[nodiscard]] bool cleary_raise_capacity(struct cleary *);
 
 /* Widens the fields for a and b so that the key fits. Spare bits of a slot are assigned only
  * when a key needs them, since either field may be the next to grow. Fails like the above. */

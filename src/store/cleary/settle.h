@@ -12,7 +12,7 @@ bool cleary_insert_entry(struct cleary *, const struct cleary_entry *);
 void cleary_free_slot(struct cleary *, uint64_t p, uint32_t hole);
 
 /* Gives the overflow list a capacity of at least n. False if memory ran out. */
-bool cleary_reserve_overflow(struct cleary *, uint64_t n);
+[[nodiscard]] bool cleary_reserve_overflow(struct cleary *, uint64_t n);
 
 /* Appends an entry to the overflow list. If memory runs out, which can only happen while
  * growing, the entry is lost. All later insertions then fail, so the lost state is never

@@ -19,7 +19,8 @@
 
 /* Starts with one page. `skewed` says that hashes may be far from uniform, which makes growing
  * slower and can fill the overflow list. False if the budget is exhausted. */
-bool index_open(struct index *, struct budget *, enum budget_purpose, bool skewed);
+[[nodiscard]] bool index_open(struct index *, struct budget *, enum budget_purpose,
+                              bool skewed);
 void index_close(struct index *);
 
 /* Makes an empty index narrow, so that it takes a third less memory. Entries must then be added
@@ -31,7 +32,7 @@ uint64_t index_reserved(const struct index *);
 
 /* Adds an entry that index_find() did not find. False, with the entry not added, if memory ran
  * out. Once an entry has been lost while growing, it always fails. */
-bool index_insert(struct index *, uint64_t hash, uint64_t id);
+[[nodiscard]] bool index_insert(struct index *, uint64_t hash, uint64_t id);
 
 /* Changes an entry's id to `to`, or removes the entry if that is INDEX_NONE. False, and nothing
  * changes, if no entry has this hash and id, or `to` is too large for a table of this size. */
@@ -44,7 +45,7 @@ static inline bool index_remove(struct index *index, uint64_t hash, uint64_t id)
 
 /* See arrays/save.h. */
 void index_save(const struct index *, struct sink *);
-bool index_load(struct index *, struct sink *);
+[[nodiscard]] bool index_load(struct index *, struct sink *);
 
 /* A description of the first broken invariant, or NULL. */
 const char *index_check(const struct index *);

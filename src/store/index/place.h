@@ -57,7 +57,7 @@ struct place { /* of a slot */
 void place_set_homes(struct index *, uint64_t homes);
 
 /* Gives the overflow list a capacity of at least n. False if memory ran out. */
-bool place_reserve_overflow(struct index *, uint64_t n);
+[[nodiscard]] bool place_reserve_overflow(struct index *, uint64_t n);
 
 /* Appends an entry to the overflow list. If memory runs out, which can only happen while
  * growing, the entry is lost. All later insertions then fail, so the lost state is never

@@ -27,8 +27,8 @@ struct boundaries {
 /* Finds the boundaries of packed states that start with `header` bytes of length. The split is
  * recorded in config->halves, or taken from there if it is fixed. False if the budget is
  * exhausted; there is then nothing to close. */
-bool boundaries_open(struct boundaries *, const struct store_config *, uint32_t header,
-                     enum parts_form);
+[[nodiscard]] bool boundaries_open(struct boundaries *, const struct store_config *,
+                                   uint32_t header, enum parts_form);
 void boundaries_close(struct boundaries *, struct budget *);
 
 /* The end of the leaf that starts at bit `from`. boundaries_count() gives the number of leaves.

@@ -64,7 +64,8 @@ struct cut_plan {
 };
 
 /* False if the budget is exhausted. The plan is not used after this call. */
-bool cut_open(struct cut *, const struct ts_shape *, struct budget *, const struct cut_plan *);
+[[nodiscard]] bool cut_open(struct cut *, const struct ts_shape *, struct budget *,
+                            const struct cut_plan *);
 void cut_close(struct cut *);
 
 /* A portable pext: the bits of `word` that `mask` selects, made contiguous. */

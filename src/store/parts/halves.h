@@ -12,7 +12,7 @@
 /* `front` is a mask over a row's words of the bits in the front half. Replaces it and returns
  * true if the sample suggests a better split. False if it does not, the sample is too small, or
  * the budget is exhausted. */
-bool halves_choose(const struct ts_shape *, const struct ts_batch *sample, struct budget *,
-                   uint64_t *front);
+[[nodiscard]] bool halves_choose(const struct ts_shape *, const struct ts_batch *sample,
+                                 struct budget *, uint64_t *front);
 
 #endif

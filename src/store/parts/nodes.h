@@ -38,7 +38,8 @@ uint32_t nodes_add(struct nodes *, struct budget *, enum budget_purpose, uint64_
                    uint64_t hash);
 
 /* Frees the numbers whose bit in `live` is 0. False, and nothing changes, if memory ran out. */
-bool nodes_sweep(struct nodes *, struct budget *, enum budget_purpose, const uint64_t *live);
+[[nodiscard]] bool nodes_sweep(struct nodes *, struct budget *, enum budget_purpose,
+                               const uint64_t *live);
 
 /* Whether this number is in use. */
 static inline bool nodes_has(const struct nodes *t, uint64_t id) {

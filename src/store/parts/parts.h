@@ -64,11 +64,11 @@ struct parts_work {
 };
 
 /* False if the budget is exhausted; there is then nothing to close. */
-bool parts_open(struct parts *, const struct store_config *, enum parts_form);
+[[nodiscard]] bool parts_open(struct parts *, const struct store_config *, enum parts_form);
 void parts_close(struct parts *);
 
 /* False if the budget is exhausted; there is then nothing to end. */
-bool parts_begin(struct parts_work *, struct parts *);
+[[nodiscard]] bool parts_begin(struct parts_work *, struct parts *);
 void parts_end(struct parts_work *);
 
 /* Bytes taken from the budget, and bytes in use, including those of workers. */
@@ -99,13 +99,14 @@ uint32_t parts_unrow(const struct parts_work *, uint8_t *row);
  * tops into work->down and call parts_mark(). False if memory ran out. There must be no other
  * worker. */
 struct parts_marks;
-bool parts_sweep(struct parts_work *, void (*each)(void *context, struct parts_marks *),
-                 void *context);
+[[nodiscard]] bool parts_sweep(struct parts_work *,
+                               void (*each)(void *context, struct parts_marks *),
+                               void *context);
 void parts_mark(struct parts_marks *);
 
 /* See arrays/save.h. */
 void parts_save(const struct parts *, struct sink *);
-bool parts_load(struct parts *, struct sink *);
+[[nodiscard]] bool parts_load(struct parts *, struct sink *);
 
 /* A description of the first broken invariant of the tables, or NULL. */
 const char *parts_check(const struct parts *);

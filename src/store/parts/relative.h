@@ -49,16 +49,16 @@ struct relative {
 
 /* The struct must be zeroed. False if the budget is exhausted; there is then nothing to
  * close. */
-bool relative_open(struct relative_tables *, const struct store_config *);
+[[nodiscard]] bool relative_open(struct relative_tables *, const struct store_config *);
 void relative_close(struct relative_tables *);
 
 /* False if the budget is exhausted; there is then nothing to end. */
-bool relative_begin(struct relative *, struct relative_tables *);
+[[nodiscard]] bool relative_begin(struct relative *, struct relative_tables *);
 void relative_end(struct relative *);
 
 /* Starts an epoch whose fields fit the numbers of the current row, and rebuilds its tuple.
  * False if memory ran out. */
-bool relative_widen(struct relative *);
+[[nodiscard]] bool relative_widen(struct relative *);
 
 /* A description of the first broken invariant, or NULL. */
 const char *relative_check(const struct relative *);

@@ -49,7 +49,7 @@ struct tuples {
 };
 
 /* False if the budget is exhausted; there is then nothing to close. */
-bool tuples_open(struct tuples *, struct budget *, uint32_t fields);
+[[nodiscard]] bool tuples_open(struct tuples *, struct budget *, uint32_t fields);
 void tuples_close(struct tuples *);
 /* Bytes taken from the budget, and bytes in use. */
 uint64_t tuples_reserved(const struct tuples *);
@@ -62,9 +62,9 @@ static inline size_t tuples_max_words(const struct tuples *t) {
 
 /* Starts an epoch with fields of at least these widths. Working tuples become invalid. False,
  * and nothing changes, if memory ran out. */
-bool tuples_begin(struct tuples *, const uint8_t *width);
+[[nodiscard]] bool tuples_begin(struct tuples *, const uint8_t *width);
 /* Reserves memory for one more tuple; false if memory ran out. There must be an epoch. */
-bool tuples_reserve(struct tuples *);
+[[nodiscard]] bool tuples_reserve(struct tuples *);
 /* Computes `ones` from `field`. */
 void tuples_find_ones(struct tuples *);
 /* Appends a tuple, after tuples_reserve(). */

@@ -33,8 +33,8 @@ struct vary {
 
 /* Uses up to `rows` evenly spaced rows of the sample, which must outlive it. False if the
  * budget is exhausted; there is then nothing to close. */
-bool vary_open(struct vary *, const struct ts_shape *, const struct ts_batch *sample,
-               uint32_t rows, struct budget *);
+[[nodiscard]] bool vary_open(struct vary *, const struct ts_shape *,
+                             const struct ts_batch *sample, uint32_t rows, struct budget *);
 void vary_close(struct vary *);
 
 /* The unit's value in one of the rows used. */

@@ -52,7 +52,7 @@ size_t blocks_max_body(uint32_t max_key);
 size_t blocks_bytes(uint32_t max_key);
 /* `pages` and `max_key` must be set. False if the budget is exhausted; it must still be closed.
  */
-bool blocks_open(struct blocks *);
+[[nodiscard]] bool blocks_open(struct blocks *);
 void blocks_close(struct blocks *);
 
 static inline bool blocks_fail(struct blocks *b) {

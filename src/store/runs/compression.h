@@ -7,7 +7,7 @@
 /* The memory that compression_open() takes. */
 size_t compression_bytes(void);
 /* False if the budget is exhausted; it must still be closed. */
-bool compression_open(struct blocks *);
+[[nodiscard]] bool compression_open(struct blocks *);
 void compression_close(struct blocks *);
 
 /* Puts a body into `stored`, and sets the header's `stored_bytes`. */

@@ -7,7 +7,7 @@
 struct key_list { /* all zero: empty */
   struct key_list_item {
     uint32_t at, size; /* its place in `bytes` */
-  } * item;
+  } *item;
   uint8_t *bytes;
   uint64_t n, capacity, n_bytes, byte_capacity;
 };
@@ -22,7 +22,8 @@ static inline uint64_t key_list_bytes(const struct key_list *list) {
 }
 
 /* Inserts a copy. False, with the keys unchanged, if the budget is exhausted. */
-bool key_list_insert(struct key_list *, struct budget *, uint64_t position, struct key);
+[[nodiscard]] bool key_list_insert(struct key_list *, struct budget *, uint64_t position,
+                                   struct key);
 /* The number of smaller keys in an ascending list. */
 uint64_t key_list_rank(const struct key_list *, struct key);
 /* Leaves it empty. */

@@ -66,7 +66,7 @@ struct key_codec {
 /* No key of this shape is longer, with its slack. */
 uint32_t keys_max_bytes(const struct ts_shape *);
 /* False if the budget is exhausted; keys_close() works even then. */
-bool keys_open(struct key_codec *, const struct ts_shape *, struct budget *);
+[[nodiscard]] bool keys_open(struct key_codec *, const struct ts_shape *, struct budget *);
 void keys_close(struct key_codec *);
 
 /* Typical states, shown before the first key is made, lead to better keys. */

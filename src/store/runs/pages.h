@@ -39,9 +39,9 @@ struct stream { /* all zero: empty */
 void pages_close(struct pages *);
 
 /* These return false if memory or the disk has failed. */
-bool stream_append(struct pages *, struct stream *, const void *, size_t bytes);
-bool stream_read(const struct pages *, const struct stream *, uint64_t offset, void *,
-                 size_t bytes);
+[[nodiscard]] bool stream_append(struct pages *, struct stream *, const void *, size_t bytes);
+[[nodiscard]] bool stream_read(const struct pages *, const struct stream *, uint64_t offset,
+                               void *, size_t bytes);
 void stream_free(struct pages *, struct stream *);
 
 #endif

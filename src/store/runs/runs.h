@@ -59,7 +59,7 @@ struct run_set {
 
 uint64_t runs_min_bytes(const struct ts_shape *);
 /* The store must be zero. False if the budget is exhausted; it must still be closed. */
-bool runs_open(struct run_set *, const struct store_config *);
+[[nodiscard]] bool runs_open(struct run_set *, const struct store_config *);
 void runs_close(struct run_set *);
 /* Adapts the quotas to the memory that the search has left. */
 void runs_divide_memory(struct run_set *);

@@ -17,7 +17,7 @@ enum { TAPE_BLOCK = DISK_PAGE - sizeof(struct block_header) };
 /* Opens the blocks for some tapes. Few of their pages are in memory, unless the disk has no
  * folder. `scale` is as in struct store_config. False if the budget is exhausted; they must
  * still be closed. */
-bool tapes_open(struct blocks *, struct budget *, struct disk *, uint32_t scale);
+[[nodiscard]] bool tapes_open(struct blocks *, struct budget *, struct disk *, uint32_t scale);
 
 struct tape { /* starts with only `blocks` set */
   struct blocks *blocks;
@@ -35,7 +35,7 @@ static inline uint64_t tape_size(const struct tape *t) {
 /* Leaves it empty. */
 void tape_free(struct tape *);
 /* Saves a tape, or loads an empty one. False if that has failed. */
-bool tape_serialize(struct tape *, struct sink *);
+[[nodiscard]] bool tape_serialize(struct tape *, struct sink *);
 
 void tape_put_across(struct tape *, const void *, size_t bytes); /* for tape_put() */
 

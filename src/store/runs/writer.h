@@ -14,7 +14,7 @@ struct writer {
 
 size_t writer_bytes(uint32_t max_key);
 /* False if the budget is exhausted. */
-bool writer_open(struct writer *, const struct blocks *);
+[[nodiscard]] bool writer_open(struct writer *, const struct blocks *);
 void writer_close(struct writer *, const struct blocks *);
 
 /* An entry is part of its run once the writer is flushed, or is used for another run. After a

@@ -36,7 +36,7 @@ struct hash_set {
 };
 
 /* False if the budget is exhausted; there is then nothing to close. */
-bool values_open(struct hash_set *, struct budget *, uint32_t width);
+[[nodiscard]] bool values_open(struct hash_set *, struct budget *, uint32_t width);
 void values_close(struct hash_set *);
 
 /* Adds a value that is not in the set. In all functions, `t` must be masked with `kept`. */
@@ -47,7 +47,7 @@ static inline bool values_is_full(const struct hash_set *v) {
 }
 /* Grows the table by 1/part, with part at most VALUES_MAX_DIVISOR. False, and nothing changes,
  * if memory ran out or there would be too many homes for the width. */
-bool values_grow(struct hash_set *, uint32_t part);
+[[nodiscard]] bool values_grow(struct hash_set *, uint32_t part);
 /* Drops low bits until a line has a sixth more slots, in the same memory. Values may merge.
  * False, and nothing changes, if fewer than `min_width` bits would be left. */
 bool values_narrow(struct hash_set *, uint32_t min_width);
@@ -68,7 +68,7 @@ const char *values_check(const struct hash_set *);
 /* The set to load into must be freshly opened. With `fixed`, the saved width must equal its
  * own. Loading returns false if memory ran out or the file was refused. */
 void values_save(const struct hash_set *, struct sink *);
-bool values_load(struct hash_set *, struct sink *, bool fixed);
+[[nodiscard]] bool values_load(struct hash_set *, struct sink *, bool fixed);
 
 static inline bool values_has(const struct hash_set *set, uint64_t t) {
   assert((t & ~set->kept) == 0);

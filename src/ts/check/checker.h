@@ -46,7 +46,8 @@ struct check_actions {
 };
 
 /* False if the budget is exhausted; it may then still be closed. */
-bool check_actions_open(struct check_actions *, const struct ts_shape *, struct budget *);
+[[nodiscard]] bool check_actions_open(struct check_actions *, const struct ts_shape *,
+                                      struct budget *);
 void check_actions_close(struct check_actions *, struct budget *);
 /* Returns the bitmap for these actions, which is valid until the next call. */
 const uint64_t *check_only(struct check_actions *, struct ts_range);
@@ -93,15 +94,15 @@ void check_append_state(const struct ts_shape *, const uint8_t *state, char *tex
 const char *check_slot_name(const struct check *, uint32_t slot, char name[160]);
 /* Lists the successors of a state, omitting the actions in `skip`. False if the poll stops, if
  * memory ran out, which is counted, or if a batch is malformed, which is a complaint. */
-bool check_fill(struct check *, struct list *, const uint8_t *state, uint32_t length,
-                const uint64_t *skip);
+[[nodiscard]] bool check_fill(struct check *, struct list *, const uint8_t *state,
+                              uint32_t length, const uint64_t *skip);
 
 /* Compares the state's successors and conditions, and the static sets, with the stepper's
  * paths. The state's successors must be in check->original. False after a complaint, or if
  * memory ran out. */
-bool check_real_sets(struct check *, const uint8_t *state, uint32_t length);
+[[nodiscard]] bool check_real_sets(struct check *, const uint8_t *state, uint32_t length);
 /* False if the budget is exhausted; it may then still be closed. */
-bool check_real_sets_open(struct check *);
+[[nodiscard]] bool check_real_sets_open(struct check *);
 void check_real_sets_close(struct check *);
 
 static inline int check_compare(struct ts_event a, struct ts_event b) {

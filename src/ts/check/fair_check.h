@@ -13,7 +13,7 @@ void fair_check_close(struct fair_check *); /* accepts NULL */
 /* Examines the events of a state. `set` is the bitmap of the actions of a reduced set, or NULL.
  * Describes a failure in *fault, unless that has one. False if memory ran out or the poll
  * stopped. */
-bool fair_check_state(struct fair_check *, const uint8_t *state, uint32_t length,
-                      const uint64_t *set, struct commutation_fault *fault);
+[[nodiscard]] bool fair_check_state(struct fair_check *, const uint8_t *state, uint32_t length,
+                                    const uint64_t *set, struct commutation_fault *fault);
 
 #endif

@@ -47,9 +47,8 @@ static void spend(struct real_sets *r, uint64_t work) {
     longjmp(r->stopped, 1);
 }
 
-static void execute(struct stepper_path *path, uint32_t action, uint32_t statement) {
+static void execute(struct stepper_path *path, uint32_t action, uint32_t) {
   struct real_sets *r = (struct real_sets *)path;
-  (void)statement;
   spend(r, 1);
   r->action = r->action == TS_NONE ? action : r->action;
 }

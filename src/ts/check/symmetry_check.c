@@ -295,10 +295,10 @@ void symmetry_check_test(struct ts *ts, const uint8_t *state, uint32_t length,
     return;
   list_poll_begin(&c->poll, batch);
   ts_copy(c->forward.inner->shape, rows->rows, state, length);
-  for (const struct ts_class *class = g->class; class < g->class + g->n_classes; class ++)
+  for (const struct ts_class *class = g->class; class < g->class + g->n_classes; class++)
     for (uint32_t k = 0; k + 1 < class->n; k++)
       test(c, class, k, length);
-  for (const struct ts_class *class = g->class; class < g->class + g->n_classes; class ++)
+  for (const struct ts_class *class = g->class; class < g->class + g->n_classes; class++)
     for (uint32_t i = 0; class->n > 1 && i < (class->is_ring ? 2 : class->n); i++) {
       test(c, class, (uint32_t)(bits_next_random(&c->random) % (class->n - 1)), length);
       memcpy(rows->rows, rows->rows + rows->stride, rows->stride);

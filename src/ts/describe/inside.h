@@ -30,13 +30,13 @@ struct inside {
 };
 
 /* False if the budget is exhausted. */
-bool inside_open(struct inside *, const struct ts *, struct budget *);
+[[nodiscard]] bool inside_open(struct inside *, const struct ts *, struct budget *);
 void inside_close(struct inside *);
 
 /* Fires the event and collects its steps. False if the model does not trace steps or memory ran
  * out; the caller then treats the event's action as its only step. */
-bool inside_read(struct inside *, const struct ts *, const uint8_t *state, uint32_t length,
-                 struct ts_event);
+[[nodiscard]] bool inside_read(struct inside *, const struct ts *, const uint8_t *state,
+                               uint32_t length, struct ts_event);
 
 /* The action of step i. */
 uint32_t inside_action(const struct inside *, uint32_t i);

@@ -184,11 +184,8 @@ static struct view *open_view(const struct ts *system, size_t n_visible,
   return v;
 }
 
-static uint32_t nothing_violated(const struct ts *ts, const uint8_t *state, uint32_t length,
-                                 uint32_t from, uint32_t *fault) {
-  (void)state;
-  (void)length;
-  (void)from;
+static uint32_t nothing_violated(const struct ts *ts, const uint8_t *, uint32_t, uint32_t,
+                                 uint32_t *fault) {
   *fault = TS_NONE;
   return ts->shape->n_properties;
 }
@@ -228,9 +225,8 @@ struct ts *invariant_view_atoms(const struct ts *system, const struct ts_shape *
   return &v->forward.ts;
 }
 
-static uint32_t view_initial(const struct ts *ts, uint32_t which, uint8_t *row) {
+static uint32_t view_initial(const struct ts *ts, uint32_t, uint8_t *row) {
   const struct view *v = forward_of(ts);
-  (void)which;
   memcpy(row, v->initial, v->length);
   return v->length;
 }

@@ -24,10 +24,7 @@ static uint32_t product_steps(const struct ts *ts, const uint8_t *state, uint32_
 
 /* A product state has no events only if the automaton rejects the run, which is not a
  * deadlock. */
-static int32_t product_ends(const struct ts *ts, const uint8_t *state, uint32_t length) {
-  (void)ts;
-  (void)state;
-  (void)length;
+static int32_t product_ends(const struct ts *, const uint8_t *, uint32_t) {
   return 1;
 }
 

@@ -57,12 +57,12 @@ def check_the_limit_of_the_disk_is_the_reason(t):
 
 
 @huge
-def check_a_small_disk_leaves_the_slow_store_its_chance(t):
+def check_the_automaton_finds_room_where_the_disk_is_too_small(t):
     t.file("m.dve", "".join(f"process P{i} {{ int n; state a; init a; trans a -> a {{ guard n < 15; "
                             "effect n = n + 1; }; }\n" for i in range(5)) + "system async;\n")
     answer = t.check("m.dve", "--ltl", "<> (P0.n + P1.n + P2.n + P3.n + P4.n == 75)", "--plan", "none", *PLAIN,
-                     "--memory", t.room(4), "--disk", "1M")
-    assert answer["store_in_use"] == "automaton", answer["moves"]
+                     "--memory", t.room(4), "--disk", "1M", "--store", "automaton")
+    assert answer["store_in_use"] == "automaton" and answer["memory"]["disk"] == 0, answer["memory"]
 
 
 @huge

@@ -79,9 +79,8 @@ static const char *guard_of(struct expand_writer *w, const struct promela_stmt *
                      test);
 }
 
-static bool may_change(const struct promela_expr *e, const void *unused) {
+static bool may_change(const struct promela_expr *e, const void *) {
   const struct promela_variable *v = e->variable;
-  (void)unused;
   if (v != NULL)
     return v->is_assigned || (v->channel == NULL && !v->is_parameter && v->owner != NULL);
   return e->kind != PROMELA_CONST && e->kind != PROMELA_PID_VALUE &&

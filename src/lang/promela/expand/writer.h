@@ -64,7 +64,7 @@ struct expand_writer {
     struct expand_condition {
       const char *enabled, *taken;
       bool is_strong;
-    } * at;
+    } *at;
     uint32_t n, capacity;
   } conditions;
   struct {
@@ -81,7 +81,7 @@ struct expand_writer {
   struct {
     struct expand_old {
       const char *value, *ghost, *renewal, *is_current;
-    } * at;
+    } *at;
     uint32_t n, capacity;
     struct hash_table index; /* by `value` */
   } olds;
@@ -175,7 +175,7 @@ struct expand_scalars {
     const char *text;
     const struct promela_variable *variable; /* the innermost */
     uint32_t element;
-  } * at;
+  } *at;
   uint32_t n, capacity;
 };
 

@@ -112,10 +112,10 @@ static const char *mtype_name(struct arena *arena, const struct promela_mtype *s
 }
 
 static const char *type_name(struct arena *arena, const struct promela_type *type) {
-  static const char *const name[] = {
-      [PROMELA_BIT] = "bit",     [PROMELA_BYTE] = "byte", [PROMELA_PID] = "pid",
-      [PROMELA_SHORT] = "short", [PROMELA_INT] = "int",   [PROMELA_UNSIGNED] = "unsigned",
-      [PROMELA_CHAN] = "chan"};
+  static const char *const name[] = {[PROMELA_BIT] = "bit",  [PROMELA_BYTE] = "byte",
+                                     [PROMELA_PID] = "pid",  [PROMELA_SHORT] = "short",
+                                     [PROMELA_INT] = "int",  [PROMELA_UNSIGNED] = "unsigned",
+                                     [PROMELA_CHAN] = "chan"};
   return type->base == PROMELA_STRUCT  ? type->structure->name
          : type->base == PROMELA_MTYPE ? mtype_name(arena, type->mtype)
          : type->is_bool               ? "bool"

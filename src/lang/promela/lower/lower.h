@@ -71,7 +71,7 @@ struct promela_lower {
       bool is_constant;
       int32_t number;                  /* if it is */
       const struct ir_process *reader; /* the process whose _pid it may use, or NULL */
-    } * at;
+    } *at;
     uint32_t n, capacity;
   } pids; /* the pids of remote references; a constant one only once for each proctype */
   uint32_t n_checked_pids;

@@ -283,7 +283,7 @@ struct promela_model {
     struct promela_suspect {
       struct span span;
       uint32_t field;
-    } * at;
+    } *at;
     uint32_t n, capacity;
   } suspects; /* the declarations, or fields of channels, that have had such a warning */
   struct {
@@ -315,7 +315,7 @@ struct promela_model {
     struct promela_asserted {
       struct span span;
       bool has_values; /* in some call of its inline, or some copy of an outer binder */
-    } * at;
+    } *at;
     uint32_t n, capacity;
     struct pair_map index;            /* by source and offset */
   } asserted;                         /* the assertions, and the quantifiers in them */

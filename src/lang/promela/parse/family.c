@@ -55,8 +55,7 @@ static void insert(struct promela_parser *p, struct promela_sequence *sequence, 
 
 /* ---- joining a condition to a first step ---- */
 
-static bool reads_state(const struct promela_expr *e, const void *unused) {
-  (void)unused;
+static bool reads_state(const struct promela_expr *e, const void *) {
   return e->kind != PROMELA_CONST && e->kind != PROMELA_PID_VALUE &&
          e->kind != PROMELA_IMPLIES && !ir_is_operator(promela_operator(e));
 }

@@ -425,7 +425,7 @@ struct pending_labels {
     struct promela_name *name;
     struct promela_position position;
     uint32_t home;
-  } * at;
+  } *at;
   uint32_t n, capacity;
 };
 

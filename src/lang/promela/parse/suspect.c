@@ -155,10 +155,10 @@ static const char *set_name(struct promela_parser *p, const struct promela_mtype
 }
 
 static const char *type_name(struct promela_parser *p, const struct promela_type *type) {
-  static const char *const name[] = {
-      [PROMELA_BIT] = "bit",     [PROMELA_BYTE] = "byte",      [PROMELA_PID] = "pid",
-      [PROMELA_SHORT] = "short", [PROMELA_INT] = "int",        [PROMELA_UNSIGNED] = "unsigned",
-      [PROMELA_CHAN] = "chan",   [PROMELA_STRUCT] = "a struct"};
+  static const char *const name[] = {[PROMELA_BIT] = "bit",   [PROMELA_BYTE] = "byte",
+                                     [PROMELA_PID] = "pid",   [PROMELA_SHORT] = "short",
+                                     [PROMELA_INT] = "int",   [PROMELA_UNSIGNED] = "unsigned",
+                                     [PROMELA_CHAN] = "chan", [PROMELA_STRUCT] = "a struct"};
   return type->base == PROMELA_MTYPE ? set_name(p, type->mtype)
          : type->is_bool             ? "bool"
                                      : name[type->base];

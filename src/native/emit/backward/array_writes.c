@@ -35,8 +35,7 @@ bool pred_mentions(const struct ir_expr *e, const struct ir_variable *v) {
   return ir_any_subexpr(e, is_of, v);
 }
 
-static bool is_at(const struct ir_expr *e, const void *unused) {
-  (void)unused;
+static bool is_at(const struct ir_expr *e, const void *) {
   return e->kind == IR_AT;
 }
 

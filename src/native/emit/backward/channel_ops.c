@@ -58,8 +58,7 @@ static void set_temporary(struct pred_gen *b, uint32_t temporary, const char *va
   snprintf(t->text, sizeof t->text, "%.31s", value);
 }
 
-static bool is_count(const struct ir_expr *e, const void *unused) {
-  (void)unused;
+static bool is_count(const struct ir_expr *e, const void *) {
   return e->kind == IR_COUNT;
 }
 

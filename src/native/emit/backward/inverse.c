@@ -33,8 +33,7 @@ static bool reads_only(const struct pred_gen *b, const struct ir_expr *e,
 }
 
 /* The callback of value_of(), which gives every variable the value being tried. */
-static struct ir_value leaf(const void *context, const struct ir_expr *e) {
-  (void)e;
+static struct ir_value leaf(const void *context, const struct ir_expr *) {
   return value_known(*(const int32_t *)context);
 }
 

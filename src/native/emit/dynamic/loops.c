@@ -77,8 +77,7 @@ void loops_mark_deterministic(const struct ir_model *m, const struct ir_process 
 /* ---- simple loops ---- */
 
 /* True for what may read a variable other than by name, or the location of the process. */
-static bool is_complex(const struct ir_expr *x, const void *context) {
-  (void)context;
+static bool is_complex(const struct ir_expr *x, const void *) {
   switch (x->kind) {
   case IR_CONST:
   case IR_VARIABLE:

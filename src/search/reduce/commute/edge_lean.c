@@ -43,8 +43,7 @@ static const uint64_t *lean_skip(struct reduction *r, const struct open *open) {
 }
 
 /* Nothing to save: the action that discovered a state is kept with the open state. */
-static bool lean_serialize(struct reduction *r, struct sink *sink) {
-  (void)r;
+static bool lean_serialize(struct reduction *, struct sink *sink) {
   return sink_is_ok(sink);
 }
 

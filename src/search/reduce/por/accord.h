@@ -6,6 +6,6 @@
 
 /* Finds the array indices that each step and guard depends on, and fills in their rows. Drops
  * all rows if that takes more than RELATIONS_MAX_WORK. False if memory is exhausted. */
-bool accord_make(struct relations *);
+[[nodiscard]] bool accord_make(struct relations *);
 
 #endif

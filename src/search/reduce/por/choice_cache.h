@@ -75,8 +75,8 @@ struct choice_cache {
 
 /* The shape's slots must be numbered as in its control. False if the budget is exhausted; the
  * cache must be closed even then. */
-bool choice_cache_open(struct choice_cache *, const struct ts_shape *, struct guard_cache *,
-                       struct budget *);
+[[nodiscard]] bool choice_cache_open(struct choice_cache *, const struct ts_shape *,
+                                     struct guard_cache *, struct budget *);
 void choice_cache_close(struct choice_cache *); /* accepts a zeroed cache */
 
 /* Begins the guard cache's current state, of `length` bytes: finds or adds its control. */

@@ -9,6 +9,7 @@
 
 /* Sets TS_STEP_ENABLES, which bars a step from reduced sets, in `step`, a writable copy of the
  * steps of the shape's control. False if the budget is exhausted. */
-bool fair_steps_mark(const struct ts_shape *, struct ts_step *step, struct budget *);
+[[nodiscard]] bool fair_steps_mark(const struct ts_shape *, struct ts_step *step,
+                                   struct budget *);
 
 #endif

@@ -53,7 +53,8 @@ struct guard_cache {
 
 /* Compiles the guards. The shape's slots must be numbered as in its control. False if the
  * budget is exhausted; the cache must be closed even then. */
-bool guard_cache_open(struct guard_cache *, const struct ts_shape *, struct budget *);
+[[nodiscard]] bool guard_cache_open(struct guard_cache *, const struct ts_shape *,
+                                    struct budget *);
 void guard_cache_close(struct guard_cache *); /* accepts a zeroed cache */
 
 /* Evaluates a guard, bypassing the cache. */

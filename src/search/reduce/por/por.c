@@ -413,15 +413,12 @@ static const uint64_t *por_choose(struct reduction *r, enum por_strategy strateg
 
 /* ---- the remaining functions ---- */
 
-static const uint64_t *por_skip(struct reduction *r, const struct open *open) {
-  (void)r;
-  (void)open;
+static const uint64_t *por_skip(struct reduction *, const struct open *) {
   return NULL;
 }
 
 /* Nothing to save: what it keeps between states does not affect any choice. */
-static bool por_serialize(struct reduction *r, struct sink *sink) {
-  (void)r;
+static bool por_serialize(struct reduction *, struct sink *sink) {
   return sink_is_ok(sink);
 }
 

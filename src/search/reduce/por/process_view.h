@@ -70,7 +70,8 @@ struct process_view {
 };
 
 /* False if the budget is exhausted; the view must be closed even then. */
-bool process_view_open(struct process_view *, const struct conflict *, struct budget *);
+[[nodiscard]] bool process_view_open(struct process_view *, const struct conflict *,
+                                     struct budget *);
 void process_view_close(struct process_view *); /* accepts a zeroed view */
 
 /* Begins a new state, which invalidates all stamps. True if the stamp has wrapped around; the

@@ -72,7 +72,7 @@ void relations_close(struct relations *); /* accepts NULL */
 void relations_drop_rows(struct relations *);
 
 /* Allocates n empty rows, which relations_close() frees. False if the budget is exhausted. */
-bool relations_open_rows(struct relations *, struct step_matrix *, uint32_t n);
+[[nodiscard]] bool relations_open_rows(struct relations *, struct step_matrix *, uint32_t n);
 
 static inline const uint64_t *relations_row(const struct relations *r,
                                             const struct step_matrix *rows, uint32_t i) {

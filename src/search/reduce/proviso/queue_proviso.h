@@ -50,6 +50,7 @@ void queue_proviso_add(struct queue_proviso *, uint64_t number, struct budget *)
 
 /* Saves the marks, or loads them into an empty set. False if memory ran out or the sink
  * failed. */
-bool queue_proviso_serialize(struct queue_proviso *, struct budget *, struct sink *);
+[[nodiscard]] bool queue_proviso_serialize(struct queue_proviso *, struct budget *,
+                                           struct sink *);
 
 #endif

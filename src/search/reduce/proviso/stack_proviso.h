@@ -43,10 +43,10 @@ static inline void stack_proviso_unwind(struct stack_proviso *s, uint64_t depth)
 /* True if the hash is in a segment that ends just below `depth`, that of the current state. */
 bool stack_proviso_has(const struct stack_proviso *, uint64_t depth, uint64_t raw);
 /* Records that the current state was reduced. False if the budget is exhausted. */
-bool stack_proviso_add(struct stack_proviso *, uint64_t depth, uint64_t raw);
+[[nodiscard]] bool stack_proviso_add(struct stack_proviso *, uint64_t depth, uint64_t raw);
 
 /* Saves the segments, or loads them into an empty stack. False if memory ran out or the sink
  * failed. */
-bool stack_proviso_serialize(struct stack_proviso *, struct sink *);
+[[nodiscard]] bool stack_proviso_serialize(struct stack_proviso *, struct sink *);
 
 #endif

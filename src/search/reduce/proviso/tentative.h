@@ -26,7 +26,7 @@ struct tentative {
 };
 
 /* False if the budget is exhausted. */
-bool tentative_open(struct tentative *, const struct ts_shape *, struct budget *);
+[[nodiscard]] bool tentative_open(struct tentative *, const struct ts_shape *, struct budget *);
 void tentative_close(struct tentative *, struct budget *);
 
 static inline const uint8_t *tentative_state(const struct tentative *t, uint32_t i) {
