@@ -106,11 +106,10 @@ static const char *end_of_class(const char *c) {
 /* The bracket that closes a list of characters, or else the source's last byte. */
 static const char *end_of_list(const char *open) {
   const char *c = open + (open[1] == '^' ? 2 : 1);
-  for (c += *c == ']' ? 1 : 0; *c != '\0' && *c != ']'; c++)
-    if (*c == '\\')
-      c = regex_end_of_item(c);
-    else if (end_of_class(c) != NULL)
-      c = end_of_class(c);
+  for (c += *c == ']' ? 1 : 0; *c != '\0' && *c != ']'; c++) {
+    const char *end = *c == '\\' ? regex_end_of_item(c) : end_of_class(c);
+    c = end != NULL ? end : c;
+  }
   return *c == '\0' ? c - 1 : c;
 }
 

@@ -54,8 +54,8 @@ static bool is_gap(char c) {
 }
 
 /* Narrows the subject of a drop to its operand. It also widens the span by the blanks on the
- * far side of the operator, unless the text around the span could then run together as one
- * word. */
+ * far side of the operator. Before a right operand they stay if a word follows the span, which
+ * would otherwise join the text before it. */
 static void delimit_operand(struct mutation *drop) {
   const char *text = drop->span.source->text;
   const struct span sign = drop->other;
@@ -156,8 +156,9 @@ static int compare_uses(const void *a, const void *b) {
 
 /* ---- selection ---- */
 
-/* True if a statement with a token from `first` up to `end` accesses shared data. `shared` is
- * the result of mutation_shared_tokens(). */
+/* The parser numbers the tokens of the model, and each edge of the IR has the number of one in
+ * its statement. True if an edge with a number from `first` up to `end` accesses shared data.
+ * `shared` is the result of mutation_shared_tokens(). */
 static bool accesses_shared(const struct pair_map *shared, uint32_t first, uint32_t end) {
   while (first < end && pair_map_find(shared, first, 0) == PAIR_MAP_NONE)
     first++;
@@ -176,7 +177,7 @@ static bool is_worth_checking(const struct mutation *use, const struct pair_map 
          accesses_shared(shared, use->middle, use->end);
 }
 
-/* Links the n uses of one mutation, and returns the first with what holds for all of them. It
+/* Links the n uses of one mutation, and returns the first, which now stands for all. It
  * keeps its detector only if each use has one for the same span: a macro's `a && b` may be a
  * whole chain at one call, and part of a longer one at another. */
 static struct mutation merge_uses(struct mutation *use, uint32_t n,

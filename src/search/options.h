@@ -156,8 +156,7 @@ struct search_pause_options {
   /* If not NULL, a sequential search that `call` abandons is suspended instead, and left here
    * with all its memory. The result is then a copy without the widths of the levels. A search
    * that finds one here continues it; the options must be at the same address, and only their
-   * time limit, pauses, checkpoints, disk and store.may_sort may have
-   * changed. */
+   * time limit, pauses, checkpoints, disk and store.may_sort may have changed. */
   struct search_suspended **suspended;
 };
 

@@ -351,8 +351,6 @@ static uint32_t tree_each(struct store_work *work, uint64_t *cursor, struct rows
   return batch->n;
 }
 
-/* A migration to another exact store (search/migration/copy.c) uses the handles to copy similar
- * states together. */
 static uint32_t tree_list(const struct store_work *work, uint64_t *cursor, uint64_t *ref,
                           uint64_t *bits) {
   struct cleary_entry entry[CLEARY_LISTED];

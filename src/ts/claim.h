@@ -184,8 +184,8 @@ struct claim {
 
   /* ---- as the closure of another claim ---- */
   const struct claim *original; /* that claim; NULL if this is no closure */
-  bool
-      is_strict_copy; /* it has the original's automaton, but reads every atom in every state */
+  /* It has the original's automaton, but reads every atom in every state. */
+  bool is_strict_copy;
 
   /* ---- as a premise of another claim ---- */
   /* It was written as an assumption, and not as an alternative of the conclusion, like

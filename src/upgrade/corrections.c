@@ -83,10 +83,10 @@ static bool is_computed(const struct ir_expr *guard) {
 
 /* ---- guards that may fail ---- */
 
-/* An expression is *partial* if it may have no known value although one variable's value is
- * given: an element whose index reads its own array, as in `a[a[0]]`; an element of a constant
- * array whose index may be out of range; and a division or remainder by anything but a
- * constant. */
+/* Partial order reduction evaluates a guard for each value of a variable that it reads. An
+ * expression is *partial* if that evaluation may fail or give no answer: an element whose index
+ * reads its own array, as in `a[a[0]]`; an element of a constant array whose index may be out
+ * of range; and a division or remainder by anything but a constant. */
 static bool is_partial(const struct ir_expr *e, const void *) {
   if (e->kind == IR_ELEMENT)
     return ir_is_read(e->a, e->variable) || (e->variable->is_const && ir_may_fail(e));
@@ -273,8 +273,8 @@ static bool has_empty_choice(const struct saved_search *s) {
   return false;
 }
 
-/* True if the present release has declined to merge statements, because a process without an
- * event may hold up those of lower priority. */
+/* True if a process may block those of lower priority without moving itself, by a rendezvous
+ * send that has no receiver (ir/opt/stall.c). Merging statements is unsound then. */
 static bool may_stall(const struct saved_search *s) {
   return s->model->may_stall;
 }
@@ -295,8 +295,9 @@ static bool has_claim(const struct saved_search *s) {
   return s->has_claim;
 }
 
-/* True if the search has a reduction, or --reduce was given, and the number of steps can decide
- * whether a condition of some never claim fails. A reduction may change that number. */
+/* True if the search may have had a reduction, and the number of steps can decide whether a
+ * condition of some never claim fails. A reduction may change that number. --reduce counts by
+ * itself, since the present release may refuse a reduction that the writer applied. */
 static bool reduces_failing_claim(const struct saved_search *s) {
   for (uint32_t i = 0; i < s->model->claims.n; i++)
     if (claim_counts_only_errors(&s->model->claims.at[i]))

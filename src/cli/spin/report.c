@@ -103,7 +103,8 @@ static void print_unreached(const struct outcome *outcome) {
 /* Prints a limit in the terms of pan's flags. False if it has no such text. */
 static bool print_limit(enum search_limit limit) {
   if (limit == SEARCH_MEMORY)
-    puts("pan: out of memory: reached -DMEMLIM bound or the memory of the machine");
+    puts("pan: out of memory: reached -DMEMLIM bound or the memory of the machine\n"
+         "hint: -DMA is slower, but often needs less memory");
   else if (limit == SEARCH_MAX_STATES)
     puts("pan: the search beyond the depth of -m became too large; -DSC lifts this limit");
   else if (limit == SEARCH_MAX_DEPTH)

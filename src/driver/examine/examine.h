@@ -6,9 +6,9 @@
 
 #include "driver/symbolic/state.h"
 
-/* vacuity.c. It changes no verdict unless an audit fails, and leaves out what
- * it lacks time, memory or `cost` for. The findings are in the model's arena, and name their
- * property by its task. */
+/* vacuity.c. It changes no verdict unless an audit fails, and leaves out what it lacks time,
+ * memory or `cost` for. The findings are in the model's arena, and name their property by its
+ * task. */
 void vacuity_test(const struct job_sets *, uint64_t cost, struct outcome_vacuity *);
 
 /* conjuncts.c. By claim: why its goal is not reachable. NULL if nothing is known. */

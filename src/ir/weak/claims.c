@@ -1,7 +1,8 @@
 /* claims.c - restricts the claims to the runs of the memory model. See claims.h.
  *
- * A claim accepts the runs that are errors. So that it accepts none which only the rewritten
- * model has, it is replaced by a claim with one or both of these *restrictions*:
+ * A claim accepts the runs that are errors. The pass for weak memory adds store buffers to the
+ * model, which then has some runs that the memory model lacks. So that a claim accepts none of
+ * them, it is replaced by a claim with one or both of these *restrictions*:
  *
  *   - It accepts a cycle only if every store arrives. The model has *phase* variables for this
  *     (fairness.h), and a run is fair exactly if none stays 1 forever or 2 forever. So each
@@ -43,8 +44,8 @@ static uint32_t n_added_atoms(struct restriction how) {
 /* An invariant, a goal of --reachable and a condition for vacuity each test single states. A
  * skip cannot mislead them, since the state after it is reachable in the memory model too. Any
  * other claim may notice the missing states: by its atoms, by counting steps, or through strong
- * fairness. So may an invariant that lacks an edge for some letter, and so cuts runs
- * off. */
+ * fairness. So may a never claim like `do :: x -> assert(y) od`: it looks like an invariant,
+ * but has no edge where x is false, so a skipped state would have ended the run. */
 static bool sees_commits(const struct claim *c) {
   const bool is_invariant = invariant_has_form(c) && invariant_is_complete(c);
   return c->goal == NULL && c->condition == NULL && !is_invariant;
@@ -75,7 +76,9 @@ struct restriction_builder {
   struct arena *arena;
   const struct claim *original;
   uint32_t n_levels;
-  uint64_t skip_atom; /* the bit of "a skip has happened", if no edge may read that; or 0 */
+  /* The bit of the atom "a skip has happened", which every edge requires to be false. 0 if the
+   * claim does not stop at skips. */
+  uint64_t skip_atom;
   struct {
     struct claim_edge *at;
     uint32_t n, capacity;
@@ -175,14 +178,16 @@ static struct claim restricted(struct arena *arena, const struct claim *c,
       }
       first[state_at(&r, q, level) + 1] = r.edges.n;
     }
-  result.edge = r.edges.n > 0 ? r.edges.at : c->edge;
+  result.edge = r.edges.n > 0 ? r.edges.at : c->edge; /* not NULL, even without edges */
   result.first = first;
   result.n_marks = 1;
   result.first_atom = how.first_atom;
   result.n_added_atoms = n_added_atoms(how);
   result.n_atoms += result.n_added_atoms;
-  result.generalised = NULL; /* that automaton is not restricted */
-  result.n_premises = 0;     /* nor are these, which would read the states after a skip */
+  /* The generalised automaton, the premises and the whole formula are not restricted, and their
+   * atoms are not in the new range. */
+  result.generalised = NULL;
+  result.n_premises = 0;
   result.whole = NULL;
   return result;
 }
@@ -215,7 +220,7 @@ static void add_atoms(struct weak *w, const struct claim *c, struct restriction 
     for (uint32_t busy = 1; busy <= BUSY_PHASES; busy++)
       ir_add_atom(m, "stores arrive", (struct span){0},
                   weak_with(w, IR_NE, weak_element(w, phases, i), busy));
-  if (how.stops_at_skip)
+  if (how.stops_at_skip) /* the atom "a skip has happened" */
     ir_add_atom(m, "a buffer was full", (struct span){0},
                 weak_with(w, IR_NE, has_skipped(w), 0));
 }

@@ -7,8 +7,8 @@
  * through their descriptor, and the caller gets the checked bytes, never a file name.
  *
  * A file is staged (base/staged.h), so it appears atomically even if several runs write it at
- * once. Each use updates its modification time, and the oldest
- * files are removed when the directory grows too large.
+ * once. Each use updates its modification time, and the oldest files are removed when the
+ * directory grows too large.
  */
 #include "native/compile/cache.h"
 

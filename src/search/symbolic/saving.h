@@ -1,9 +1,9 @@
 /* saving.h - saves the exact racers in the snapshots of their options, and lets those of a
  * later race go on from there.
  *
- * A *snapshot* has a racer's order, its standing in the race, and all
- * of its space that would survive a garbage collection. The states alone would save little: to
- * learn their paths and close them again takes most of the work of finding them.
+ * A *snapshot* has a racer's order, its standing in the race, and all of its space that would
+ * survive a garbage collection. The states alone would save little: to learn their paths and
+ * close them again takes most of the work of finding them.
  *
  * The functions need the race's lock (state.h).
  */
