@@ -131,9 +131,9 @@ pid_t system_fork(void) {
   pthread_mutex_lock(&forking);
   const pid_t parent = getpid(), child = fork();
   pthread_mutex_unlock(&forking);
-  if (child == 0)
-    thread_start(&thread, THREAD_STACK_SMALL, THREAD_NO_SIGNALS, follow,
-                 (void *)(intptr_t)parent);
+  if (child == 0) /* without this thread, the child merely outlives a parent that is killed */
+    (void)thread_start(&thread, THREAD_STACK_SMALL, THREAD_NO_SIGNALS, follow,
+                       (void *)(intptr_t)parent);
   return child;
 }
 
