@@ -90,8 +90,8 @@ STARTS = re.compile(r"(?<![\w.>])(v?fork|_Fork|forkpty|clone3?|daemon|posix_spaw
                     r"system(?:_fork|_spawn|_execute)?|f?exec[lv]p?e?)\s*\(")
 NO_CODE = re.compile(r"""/\*.*?\*/|//[^\n]*|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'""", re.DOTALL)
 HEADERS = set("""assert ctype dirent dlfcn errno fcntl float fnmatch ftw iconv inttypes libgen limits locale math poll
-    pthread regex setjmp signal stdarg stdatomic stdbool stddef stdint stdio stdlib string strings termios time unistd
-    sys/file sys/ioctl sys/mman sys/resource sys/select sys/stat sys/statvfs sys/types sys/utsname sys/wait
+    pthread setjmp signal stdarg stdatomic stdbool stdckdint stddef stdint stdio stdlib string strings termios time
+    unistd sys/file sys/ioctl sys/mman sys/resource sys/select sys/stat sys/statvfs sys/types sys/utsname sys/wait
     emmintrin immintrin cairn/cairn cairn/model jansson libtcc libxml/parser libxml/parserInternals mpi
     pcre2 xxhash zstd""".split())
 PARTICULAR = re.compile(r"""(?<=")/(?:proc|sys)/|\b(?:__(?:linux|APPLE|MACH|GLIBC|EMSCRIPTEN)__|O_TMPFILE|O_PATH|
