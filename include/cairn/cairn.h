@@ -50,7 +50,7 @@ extern "C" {
 #define CAIRN_ABI 1
 
 CAIRN_EXPORT int cairn_abi(void);             /* CAIRN_ABI of the library that is linked */
-CAIRN_EXPORT const char *cairn_version(void); /* of the program: "2.0.0" */
+CAIRN_EXPORT const char *cairn_version(void); /* of the program: "3.0.0" */
 
 /* ---- the model and the options ----------------------------------------------------------- */
 

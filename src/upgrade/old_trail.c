@@ -21,7 +21,8 @@ static const struct trailfile_format formats[TRAILFILE_FORMAT + 1] = {
     [7] = {.lacks = FROM(TRAILFILE_PURPOSE), .needs = TRAILFILE_STATEMENTS},
     [8] = {.lacks = FROM(TRAILFILE_PREMISES),
            .needs = TRAILFILE_STATEMENTS | TRAILFILE_PURPOSE},
-    [9] = {0}, /* was written only with the line "premises" */
+    [9] = {0},  /* was written only with the line "premises" */
+    [10] = {0}, /* has no values in the line "initial" */
 };
 
 bool old_trail_read(struct arena *arena, struct diag *diag, const struct source *source,

@@ -86,7 +86,7 @@ COMMANDS = ["check", "sim", "trail", "info", "graph", "expand", "automaton", "be
 
 def in_format(text, number):
     """A trail without the statements, as an earlier format has it."""
-    text = re.sub(r"(?m)^statement .*\n", "", text.replace("cairn trail 10", f"cairn trail {number}"))
+    text = re.sub(r"(?m)^statement .*\n", "", text.replace("cairn trail 11", f"cairn trail {number}"))
     return re.sub(r"(?m)^(\d+ \d+) .*", r"\1", text)
 
 

@@ -22,6 +22,7 @@ FORMATS = {
     "1.1.0": {"trail": 8, "checkpoint": 30, "JSON": 1, "baseline": 1},
     "1.2.0": {"trail": 9, "checkpoint": 30, "JSON": 1, "baseline": 1},
     "2.0.0": {"trail": 10, "checkpoint": 30, "JSON": 2, "baseline": 1},
+    "3.0.0": {"trail": 11, "checkpoint": 30, "JSON": 3, "baseline": 1},
 }
 
 

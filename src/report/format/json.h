@@ -11,7 +11,7 @@
 #include <stdio.h>
 
 /* The value of the key "format" in the output of all commands. */
-enum { JSON_FORMAT = 2 };
+enum { JSON_FORMAT = 3 };
 
 struct json {
   FILE *file;

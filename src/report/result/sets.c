@@ -86,7 +86,6 @@ void sets_write(const struct outcome *run, struct json *json) {
   json_put_unsigned(json, "collections", sets->collections);
   json_put_unsigned(json, "reorderings", sets->reorderings);
   json_put_unsigned(json, "coarse_runs", sets->coarse_runs);
-  json_put_unsigned(json, "zeroed", 0);
   json_put_unsigned(json, "work", sets->work);
   json_put_unsigned(json, "bytes", sets->bytes);
   json_open_array(json, "widest", true);

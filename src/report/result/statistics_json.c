@@ -291,7 +291,6 @@ static void write_first_pass(struct json *json, const struct search_stats *f) {
   json_put_unsigned(json, "counters", f->first.bytes);
   json_put_bool(json, "complete", f->first.is_complete);
   json_put_unsigned(json, "uncounted", f->forgetting.uncounted);
-  json_put_null(json, "held");
   json_close_object(json);
 }
 
@@ -404,8 +403,6 @@ static void write_stores(struct json *json, const struct search_result *r) {
     json_put_real(json, "seconds", r->migration[i].seconds);
     json_close_object(json);
   }
-  json_close_array(json);
-  json_open_array(json, "store_estimates", true);
   json_close_array(json);
 }
 

@@ -2,7 +2,7 @@
  *
  * A trail is a small text file with one fact per line, in this order:
  *
- *   cairn trail 10                format version
+ *   cairn trail 11                format version
  *   model 1b2c3d4e5f607182 NAME   the model's hash and file name
  *   option define=N=3             one line per option that changes what the model means
  *   invariant EXPR                one line per --invariant
@@ -46,7 +46,7 @@
 
 #define TRAILFILE_MAX_PLACES 255u
 
-enum { TRAILFILE_FORMAT = 10 };
+enum { TRAILFILE_FORMAT = 11 };
 
 /* Kinds of lines, which are all optional in the current format. */
 enum trailfile_lines {

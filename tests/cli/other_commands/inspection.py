@@ -55,7 +55,7 @@ def check_damaged_trails(t):
     bad += [good.replace(b"events 2", b"events 1"), good.replace(b"events 2", b"events 4000000000"),
             good.replace(b"x < 2", b"x < 3"),
             good.replace(b"error invariant 0", b"error assertion 7"), good.replace(b" after", b" in"),
-            good.replace(b"trail 10", b"trail 8"), good.replace(b"trail 10", b"trail 3"),
+            good.replace(b"trail 11", b"trail 8"), good.replace(b"trail 11", b"trail 3"),
             good.replace(b"statement 1", b"statement 0"), good.replace(b"\n0 0\n", b"\n0 0 5\n")]
     for text in bad:
         t.file("bad.trail", text)

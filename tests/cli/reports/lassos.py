@@ -104,7 +104,7 @@ def check_trails_record_the_fairness(t):
     assert verdict.endswith(", under weak fairness") and verdict == first_line(t.run("trail", model, "m.trail"))
     assert json.loads(t.run("trail", "--json", "-", model, "m.trail").stdout)["fairness"] == "weak"
     text = (t.folder / "m.trail").read_text()
-    assert text.startswith("cairn trail 10\n") and "\nfairness weak\n" in text, text
+    assert text.startswith("cairn trail 11\n") and "\nfairness weak\n" in text, text
     text = in_format(text, 6)
     for old, new, says in [("fairness weak", "fairness strong", "does not satisfy the fairness"),
                            ("fairness weak", "fairness fine", "'weak' or 'strong'"),

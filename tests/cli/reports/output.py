@@ -18,7 +18,7 @@ def check_json_keys(t):
     t.file("m.dve", ROUND)
     answer = t.check("m.dve")
     assert KEYS <= set(answer), KEYS - set(answer)
-    assert answer["format"] == 2 and answer["model"] == "m.dve" and answer["guarantee"] == "exact"
+    assert answer["format"] == 3 and answer["model"] == "m.dve" and answer["guarantee"] == "exact"
     assert answer["states"]["stored"] == 5 and answer["states"]["visited"] == 5 and answer["events"] == 5
     assert answer["states"]["matched"] == 1 and answer["levels"] == 5 and answer["back_level_edges"] == 1
     assert answer["level_widths"] == [1] * 5 and answer["error"] is None and answer["errors"] == 0

@@ -171,7 +171,7 @@ def check_options_of_trails(t):
     t.file("m.pml", DEFINED)
     t.run("check", "-D", "N=3", "m.pml", status=1)
     text = (t.folder / "m.trail").read_text()
-    assert text.startswith("cairn trail 10\nmodel ") and "\noption define=N=3\n" in text, text
+    assert text.startswith("cairn trail 11\nmodel ") and "\noption define=N=3\n" in text, text
     t.run("trail", "m.pml", "m.trail")
     t.run("trail", "-D", "N=3", "m.pml", "m.trail")
     t.error("trail", "-D", "N=4", "m.pml", "m.trail", says="not a trail of m.pml")
@@ -179,8 +179,8 @@ def check_options_of_trails(t):
     t.error("trail", "m.pml", "m.trail", says="no option 'output=x' for a model")
     t.file("m.trail", text.replace("option define=N=3", "option send-full=fog"))
     t.error("trail", "m.pml", "m.trail", says="no option 'send-full=fog' for a model")
-    t.file("m.trail", text.replace("cairn trail 10", "cairn trail 11"))
-    t.error("trail", "m.pml", "m.trail", says="formats 1 to 10 only")
+    t.file("m.trail", text.replace("cairn trail 11", "cairn trail 12"))
+    t.error("trail", "m.pml", "m.trail", says="formats 1 to 11 only")
     t.file("m.trail", in_format(text, 2))
     t.run("trail", "m.pml", "m.trail")
     t.file("m.trail", in_format(text, 1))

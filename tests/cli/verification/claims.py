@@ -120,7 +120,7 @@ def check_a_lasso_is_shown_again(t):
     t.file("m.pml", COUNTS)
     done = t.run("check", "--claim", "stays", "m.pml", status=1)
     text = (t.folder / "m.trail").read_text()
-    assert text.startswith("cairn trail 10\n") and "\nclaim stays\n" in text and "\ncycle " in text, text
+    assert text.startswith("cairn trail 11\n") and "\nclaim stays\n" in text and "\ncycle " in text, text
     shown = t.run("trail", "m.pml", "m.trail").stdout
     steps = [line for line in done.stdout.splitlines() if line.startswith("   ")]
     assert steps and all(line in shown for line in steps), shown
