@@ -9,6 +9,7 @@ from pathlib import Path
 from statistics import geometric_mean, median
 
 import hard
+import proofs
 import public
 import scaling
 from least_memory import METHODS, MODELS
@@ -241,6 +242,19 @@ def disk_cycles(results: Results) -> str:
                   for row in results.rows("disk-cycles")])
 
 
+def proofs_of(subject: str, results: Results) -> str:
+    def line(check: str) -> list[object]:
+        rows = results.rows(subject, check=check)
+        plain = rows[0]
+        if not plain["seconds"]:
+            sys.exit(f"error: in {subject}.tsv, the plain command has not proved '{check}'")
+        return [check, plain["engine"], f"{int(plain['states']):,}",
+                *(short(float(row["seconds"])) if row["seconds"] else "undecided" for row in rows)]
+
+    return table(["Model", "Engine", "States", "Seconds", *(f"With `{method}`" for method in proofs.METHODS[subject])],
+                 map(line, proofs.CHECKS[subject]))
+
+
 def least_memory(results: Results) -> str:
     def cell(row: Row) -> str:
         if row["end"] != "finished":
@@ -315,7 +329,9 @@ TABLES: dict[str, Callable[[Results], str]] = {
     "more-cores": more_cores, "deep-errors": deep_errors, "fences": fences, "nets": nets,
     "full-memory": full_memory, "full-memory-spin": full_memory_spin, "least-memory": least_memory,
     "least-memory-options": least_memory_options, "reductions": reductions, "pseudo-root": pseudo_root,
-    "reports": reports, "disk-cycles": disk_cycles}
+    "reports": reports, "disk-cycles": disk_cycles,
+    "refinement": lambda results: proofs_of("refinement", results),
+    "symmetry": lambda results: proofs_of("symmetry", results)}
 
 
 def with_caption(name: str, results: Results) -> str:

@@ -83,6 +83,8 @@ def fences(run: Run) -> None:
 # Each writes TSV files into the folder of its run. The shortest come first, so that a broken setup shows soon.
 BENCHMARKS: dict[str, Callable[[Run], None]] = {
     "fences": fences,
+    "refinement": lambda run: run.script("bench/proofs.py", "--tsv", "refinement.tsv", "refinement"),
+    "symmetry": lambda run: run.script("bench/proofs.py", "--tsv", "symmetry.tsv", "symmetry"),
     "deep-errors": lambda run: run.script("bench/deep_errors.py", "--tsv", "deep-errors.tsv"),
     "nets": lambda run: run.script("tests/pnml/contest.py", "--only", "large", "--tsv", "contest.tsv"),
     "plan": lambda run: run.script("bench/plan.py", "--tsv", "plan.tsv"),

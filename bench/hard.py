@@ -31,8 +31,13 @@ MORE_MODELS = {
     "beem/elevator_planning.2.pm": NO_ENDS, "beem/extinction.4.pm": NO_ENDS, "beem/lamport_nonatomic.5.pm": SAFETY,
     "case-studies/Tests/peterson5": SAFETY, "case-studies/fluke/src/test/basic/interposer.pr": SAFETY,
     "case-studies/plc/plc.prm": SAFETY, "field/llafuente-db/ltl.sgc.prm": SAFETY}
-# This model has an invalid end state, in Spin too. Its published verdict can only be about the other errors.
-MORE_OPTIONS = {"promela/hard/awkernel-preemptive/preemptive.pml": " --no-deadlock"}
+MORE_OPTIONS = {
+    # This model has an invalid end state, in Spin too. Its published verdict can only be about the other errors.
+    "promela/hard/awkernel-preemptive/preemptive.pml": "--no-deadlock",
+    # These have progress labels, which the runs of Spin do not check.
+    **dict.fromkeys(["promela/case-studies/Samples/App.F.pftp.pml", "promela/field/distributed-algos/dining.pml",
+                     "promela/case-studies/ltsmin-examples/TimingWithoutTimeout9OnTheFlynessShallow.promela"],
+                    "--property safety")}
 VERDICTS = {"verified", "violated"}
 SLOW_SECONDS, SOON_SECONDS = 2, 20
 SPIN_REFUSAL = re.compile(r"^spin: .* Error: |^tl_spin: ", re.MULTILINE)
@@ -80,7 +85,7 @@ def read_checks(name: str) -> list[Check]:
     checks = [Check(row["file"], "--property safety") if name == "symbolic" else
               Check("promela/" + row["file"], row["options"], row["known"])
               for row in public.table(name + ".tsv")]
-    return [check._replace(options=check.options + MORE_OPTIONS.get(check.file, "")) for check in checks]
+    return [check._replace(options=f"{check.options} {MORE_OPTIONS.get(check.file, '')}".strip()) for check in checks]
 
 
 def verdicts_of(answer: dict[str, Any]) -> list[str]:
