@@ -241,6 +241,20 @@ for name, words in [("arcs-stated", "votes.pml --claim some_leader"),
                     ("arcs-premises", "links.pml --claim goes_round")]:
     CHECKPOINTS[name], VARIABLES[name] = f"{words} --store sorted --memory 1G", {"CAIRN_SCALE": "300"}
 
+# Refinement, by lines and by values.
+for name, words in [("lines", ""), ("selected", " -D RACE --only ticket"), ("ignored", " -D RACE --ignore DEBUG.*"),
+                    ("values", " -D RACE -D SHOWN"), ("reduced", " --reduce auto")]:
+    TRAILS["refines-" + name] = "tickets.pml --refines tickets-spec.pml" + words
+# Lassos that are found among representatives: of processes under each kind of fairness, and of values.
+SETTLES = "--reduce symmetry --claim none --ltl 'forall (i : 0 .. 3) { <> [] (owner != i) }'"
+TRAILS |= {"orbits-stated": f"orbits.pml {SETTLES}",
+           "orbits-weak": f"users.pml {SETTLES} --fairness weak",
+           "orbits-strong": f"users.pml {SETTLES} --fairness strong",
+           "orbits-values": "orbits.pml " + SETTLES.replace("0 .. 3", "1 .. 3").replace("owner", "note")}
+# Recursive definitions, binders over messages and actions.
+TRAILS["routes"] = "routes.pml --claim acyclic"
+CHECKPOINTS["routes"] = "routes.pml --claim bounded --plan none"
+
 # The same as CHECKPOINTS, on two MPI ranks.
 SETS = {
     "ranks": "counters.dve",

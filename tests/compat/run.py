@@ -96,10 +96,10 @@ def unpack(w, golden, name):
             if version <= last and any(fnmatch.fnmatch(name, n) for n in names)][:1]
 
 
-def without_progress(arguments):
+def without_progress(golden, arguments):
     """Up to 2.0.0, a check left out the progress label of workers.pml unless it was asked for. This renames it."""
     is_affected = re.match(r"check .*workers\.pml", arguments) and "--property" not in arguments
-    return arguments + " -D progress=works" if is_affected else arguments
+    return arguments + " -D progress=works" if is_affected and not is_since(golden, (3, 0, 0)) else arguments
 
 
 def resume(w, name, arguments):
@@ -120,10 +120,10 @@ def check_checkpoint(w, golden, name, case, options):
         basic = given.replace("--reduce auto", "--reduce por,merge,dead")  # what `auto` meant to the writer
         basic = given if golden.name == "d2d5d3e0" else basic
         fresh = w.json(without_progress(
-            "check " + (re.sub(r"--reduce \S+", "--reduce " + reduce, given) if reduce else basic)))
+            golden, "check " + (re.sub(r"--reduce \S+", "--reduce " + reduce, given) if reduce else basic)))
         if "partial order reduction with a claim" in features and not reduce:
             # With --keep-going, `auto` cuts loops as the writer did. Complete searches are otherwise the same.
-            complete = w.json(without_progress(f"check {given} --keep-going"))["claims"]
+            complete = w.json(without_progress(golden, f"check {given} --keep-going"))["claims"]
             fresh["claims"] = [b if a["verdict"] == "verified" else a for a, b in zip(fresh["claims"], complete)]
         expected = {"result": summary(fresh), "claims": claims(fresh)}
     is_bare = zlib.crc32(f"{golden.name}/{name}".encode()) % 2
@@ -173,13 +173,13 @@ def is_blank(key, found):
 
 def check_json(w, golden, arguments, expected, _):
     (w.folder / "promela-include.trail").write_bytes(stored(golden / "promela-include.trail"))
-    found = keys(w.json(without_progress(arguments)))
+    found = keys(w.json(without_progress(golden, arguments)))
     missing = set(expected.split()) - found
     same(sorted(key for key in missing if arguments not in DECIDED or not is_blank(key, found)), [])
 
 
 def check_command(w, golden, arguments, status, _):
-    done, status = w.run(without_progress(arguments)), 1 if arguments in NOW_VIOLATED else status
+    done, status = w.run(without_progress(golden, arguments)), 1 if arguments in NOW_VIOLATED else status
     assert done.returncode == status, f"status {done.returncode}, expected {status}: {done.stderr}"
 
 
