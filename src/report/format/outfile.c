@@ -22,12 +22,17 @@ static bool is_trail_of_spin(FILE *file) {
          (end == '\n' || end == '\r');
 }
 
+/* In every format, the first two keys are the same. */
+static bool is_own_json(FILE *file) {
+  char end;
+  return fscanf(file, "{ \"format\": %*[0-9], \"cairn\"%c", &end) == 1 && end == ':';
+}
+
 const struct outfile_kind
     outfile_trail = {"a trail", .prefix = {"cairn trail "}},
     outfile_pan_trail = {"a trail", .prefix = {"cairn trail "}, .recognises = is_trail_of_spin,
                          .is_of_spin = true},
-    outfile_json = {"JSON written by Cairn", .prefix = {"{\n  \"format\": 2,\n  \"cairn\": ",
-                                                        "{\n  \"format\": 1,\n  \"cairn\": "}},
+    outfile_json = {"JSON written by Cairn", .recognises = is_own_json},
     outfile_junit = {"a JUnit report of this program",
                      .prefix = {"<?xml version=\"1.0\"?>\n<testsuites name=\"cairn\""}},
     outfile_graph = {"a graph written by Cairn", .prefix = {"digraph /* " OUTFILE_MARK " */ "}},

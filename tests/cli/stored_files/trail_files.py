@@ -67,6 +67,10 @@ def check_files_of_others_are_kept(t):
         t.run(*bad, "--trail", "m.trail", "--json", "m.json", status=1)
         t.run("info", "--json", "m.json", "m.dve")
         t.run("graph", "-o", "m.dot", "m.dve")
+    for number in 1, 2:  # of earlier releases
+        t.file("old.json", f'{{\n  "format": {number},\n  "cairn": "{number}.0.0"\n}}\n')
+        t.run("info", "--json", "old.json", "m.dve")
+        assert '"format": 3' in (t.folder / "old.json").read_text()
     t.file("empty", "")
     t.run(*bad, "--trail", "empty", status=1)
     t.run("check", "--json", "m.trail", "--force", "m.dve")
