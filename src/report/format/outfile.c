@@ -25,7 +25,7 @@ static bool is_trail_of_spin(FILE *file) {
 /* In every format, the first two keys are the same. */
 static bool is_own_json(FILE *file) {
   char end;
-  return fscanf(file, "{ \"format\": %*[0-9], \"cairn\"%c", &end) == 1 && end == ':';
+  return fscanf(file, "{%*[\n] \"format\": %*[0-9], \"cairn\"%c", &end) == 1 && end == ':';
 }
 
 const struct outfile_kind
