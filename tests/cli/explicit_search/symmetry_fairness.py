@@ -254,6 +254,9 @@ def check_a_process_that_ends_stays_in_place_under_fairness(t):
                   "forall (n : Node) { %s }" % formula, status=status, order=6)
     t.file("m.pml", "byte n; active [3] fair proctype P() { n++ }\nltl p { <> (n == 3) }")
     assert "in which processes end" in t.check("m.pml", *NAMED)["symmetry"]["obstacle"]["cause"]
+    # The manual's remedy.
+    t.file("m.pml", "byte n; active [3] fair proctype P() { n++; end: do :: false od }\nltl p { <> (n == 3) }")
+    assert t.check("m.pml", *NAMED)["symmetry"]["order"] == 6
 
 
 def check_info_names_the_obstacle_to_data(t):
