@@ -52,6 +52,8 @@ FEWER = {"por", "auto", "merge", "dead", "slice", "join", "calls", "symmetry"}  
 FORGET = ["", "cache", "cache:in-degree", "cache:stratified/2", "sweep-line --progress auto:3", "sweep-line:near --progress auto:1"]
 BACKWARD = {"pseudo-root"}  # not every model goes backward; those of random_dve.py and random_nets.py do
 CYCLE = "an event led back to the stack"
+# Under symmetry, one deadlock of each class is counted. These models have fewer classes than deadlocks.
+DEADLOCK_CLASSES = {"por-waits.pml": 1}
 GAVE_UP = {"cycle": 0.03, "cache": 0.07}  # at most this part of the searches
 
 
@@ -247,6 +249,8 @@ def way_complaints(way, options, words, p, answer):
 def run_way(cairn, path, options, words, way):
     """(what is wrong, how it gave up at first or None): with more room until it ends."""
     gave_up = None
+    if way.reduce == "symmetry" and (classes := DEADLOCK_CLASSES.get(os.path.basename(path))):
+        words = [f"deadlocks={classes}" if word.startswith("deadlocks=") else word for word in words]
     states = [int(w[7:]) for w in words if w.startswith("states=")]
     way.size = states[0] * 3 // 4 + 2 if states else 300
     while True:
