@@ -98,7 +98,8 @@ static double seconds_to_test(const struct riders *r, uint32_t i, const uint8_t 
   return least;
 }
 
-/* The initial state stands for all. */
+/* The initial state stands for all. The rest of the search counts with its cost, since its time
+ * grows with the load of the host, unlike the least of several readings. */
 bool sharing_release_slow(struct job_tasks *tasks, const struct attempt *a) {
   static const double SLOW_SECONDS = 2e-5;
   const struct riders *r = &a->riders;
@@ -107,14 +108,23 @@ bool sharing_release_slow(struct job_tasks *tasks, const struct attempt *a) {
   const size_t bytes = ts_stride(r->model->shape);
   uint8_t *state = budget_alloc(budget, BUDGET_OTHER, bytes);
   const uint32_t length = state == NULL ? 0 : ts_code(r->model)->initial(r->model, 0, state);
-  const double most = fmax(SLOW_SECONDS, stats->seconds / 2 / (double)(stats->stored + 1));
-  uint64_t slow = 0;
-  for (uint32_t i = 0; state != NULL && i < SEARCH_MAX_OBSERVED; i++)
-    if ((r->observer.watched >> i & 1) && seconds_to_test(r, i, state, length) > most)
-      slow |= UINT64_C(1) << i;
+  const uint64_t cost = search_cost(a->system.ts->shape, stats, a->result.work);
+  double all = 1e-9 * (double)cost / (double)(stats->stored + 1), most = 0; /* for a state */
+  uint32_t slowest = 0;
+  for (uint32_t i = 0; state != NULL && i < SEARCH_MAX_OBSERVED; i++) {
+    const double seconds =
+        r->observer.watched >> i & 1 ? seconds_to_test(r, i, state, length) : 0;
+    all += seconds;
+    if (seconds > most) {
+      most = seconds;
+      slowest = i;
+    }
+  }
   budget_free(budget, BUDGET_OTHER, state, bytes);
-  set_alone(tasks, attempt_task(a), slow);
-  return slow != 0;
+  if (most <= fmax(SLOW_SECONDS, all / 2))
+    return false;
+  set_alone(tasks, attempt_task(a), UINT64_C(1) << slowest);
+  return true;
 }
 
 /* ---- during the search ---- */
