@@ -185,16 +185,19 @@ def follow_fairness_option(user, name):
     return words
 
 
-def first_stop(user, cycle):
-    """The number of the step in which the run stops, or None."""
-    return cycle["stops"] and re.search(r"(\d+) .*the run stops here", user.run("trail", "m.pml", "m.trail").stdout)[1]
+def initial_state(shown):
+    return re.search(r" 0  initial state\n(.*)", shown)[1]
 
 
-def demand_unfair(user, stop):
-    """The old trail still replays, but for its stop, and is refused as unfair."""
-    said = user.run("trail", "m.pml", "m.trail").stderr
-    demand("the cycle does not satisfy the fairness" in said or f"step {stop} cannot be taken" in said,
-           f"the lasso remains: {said}")
+def demand_unfair(user, shown):
+    """The run that was shown still replays, but for its stop, and is refused as unfair. From another initial state,
+    the same statements make another run, which may be fair."""
+    done = user.run("trail", "m.pml", "m.trail")
+    stop = re.search(r"(\d+) .*the run stops here", shown)
+    demand("the cycle does not satisfy the fairness" in done.stderr
+           or stop and f"step {stop[1]} cannot be taken" in done.stderr
+           or done.returncode == 0 and initial_state(done.stdout) != initial_state(shown),
+           f"the lasso remains: {done.stderr}")
 
 
 def test_lassos(r, new_user):
@@ -209,7 +212,7 @@ def test_lassos(r, new_user):
         if cycle is None or cycle["advice"] is None or "no mark can force" in cycle["advice"]:  # which names no edit
             return
         advice = user.hint = cycle["advice"]
-        trail, stop = (user.folder / "m.trail").read_text(), first_stop(user, cycle)
+        trail, shown = (user.folder / "m.trail").read_text(), user.run("trail", "m.pml", "m.trail").stdout
         if found := re.search(r"--fairness (weak|strong) (would force|excludes)", advice):
             words = follow_fairness_option(user, found[1])
             if found[2] == "excludes":
@@ -219,7 +222,7 @@ def test_lassos(r, new_user):
             (user.folder / "m.trail").write_text(trail)
         kind, keeps_statements = follow_lasso(user, advice, cycle)
         if keeps_statements:
-            demand_unfair(user, stop)
+            demand_unfair(user, shown)
         before, cycle = cycle, user.check()[1]["cycle"]
         is_same = cycle is not None and (cycle["advice"], cycle.get("untaken")) == (advice, before.get("untaken"))
         demand(keeps_statements or not is_same, "the hint comes again")
