@@ -30,6 +30,12 @@ def need(t):
         t.skip("chromium is not installed")
 
 
+def middle_of(element):
+    """The expression that scrolls an element into view, and gives its middle."""
+    return ("(e => { e.scrollIntoView({block: 'nearest'}); const r = e.getBoundingClientRect(); "
+            f"return [r.left + r.width / 2, r.top + r.height / 2]; }})({element})")
+
+
 class Browser:
     """One page. Everything that it asks a network or a disk for is in `asked`."""
 
@@ -116,8 +122,9 @@ class Browser:
 
     def click(self, element):
         """In the middle of an element, as seen: what lies over it gets the click."""
-        place = self.value(f"(e => {{ e.scrollIntoView({{block: 'nearest'}}); const r = e.getBoundingClientRect(); "
-                           f"return [r.left + r.width / 2, r.top + r.height / 2]; }})({element})")
+        self.click_at(self.value(middle_of(element)))
+
+    def click_at(self, place):
         for kind in "mousePressed", "mouseReleased":
             self.do("Input.dispatchMouseEvent", type=kind, x=place[0], y=place[1], button="left", clickCount=1)
 

@@ -27,13 +27,22 @@ class Workbench(browser.Browser):
     def open(self, page):
         self.do("Page.navigate", url=page)
 
-    def until(self, expression):
+    def first_value(self, expression):
+        """Waits until the expression gives something that is not false."""
         end = time.monotonic() + SECONDS
-        while not self.value(f"(() => {{ try {{ return !!({expression}); }} catch {{ return false; }} }})()"):
+        while not (value := self.value(f"(() => {{ try {{ return {expression}; }} catch {{ return false; }} }})()")):
             if time.monotonic() > end:
                 self.keep("failure")
                 raise TimeoutError(expression)
             time.sleep(0.1)
+        return value
+
+    def until(self, expression):
+        self.first_value(f"!!({expression})")
+
+    def click(self, element):
+        """An element that was found may be gone for a moment, since the editor draws it anew."""
+        self.click_at(self.first_value(browser.middle_of(element)))
 
     def find(self, selector, text=""):
         """Waits for a visible element with this text, and returns the expression for it."""
