@@ -33,6 +33,7 @@ DIFFERENCES = {
     "receive-into-predefined": (r"^_\w+ as received", "a receive takes variables"),
     "pid-in-a-claim": (r"\b(_pid|_priority)\b.* as claim", "refers to the current process"),
     "channel-of-no-process": ("^q as received", "no such channel"),
+    "number-of-no-instance": (r"^Self\[_pid\]@here as initialiser of a child", "is never one of"),
     "number-of-processes-and-claim": ("^_nr_pr as claim", "does not count the claim"),
     "timeout-in-a-claim": ("^timeout as claim", "also depends on the claim"),
     "receive-sees-itself": (r"^_last as rendezvous match|len\(c\)\]", "rendezvous half done"),
